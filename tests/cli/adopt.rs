@@ -212,15 +212,7 @@ async fn other_changes_are_refused_and_name_the_command() {
 #[tokio::test(start_paused = true)]
 async fn the_remaining_verbs_change_no_object() {
     let world = world_in(joining).await;
-    refusals(
-        &world,
-        &[
-            "update zk --undo",
-            "restore zk --undo --yes",
-            "tls rotate zk",
-        ],
-    )
-    .await;
+    refusals(&world, &["update zk --undo", "restore zk --undo --yes"]).await;
     world
         .zk("restore zk --from tests/cli/restore/nodes.tgz --path /app")
         .await

@@ -95,7 +95,10 @@ async fn a_snapshot_and_what_it_is() {
     // The identity's metadata names the users.
     let log = world.api.log();
     let secrets: Vec<&str> = log.lines().filter(|it| it.contains("secrets")).collect();
-    assert_eq!(secrets, ["get secrets/zk-identity"]);
+    assert_eq!(
+        secrets,
+        ["get secrets/zk-quorum-tls", "get secrets/zk-identity"]
+    );
     assert_eq!(world.api.changes(), "");
 }
 
@@ -253,6 +256,17 @@ async fn a_folder_that_is_not_there_is_found_first() {
     assert_eq!(world.api.log(), "");
 }
 
+/// Creates `zk` in namespace `other`. The same fake servers answer for both, so they share a certificate.
+async fn create_namesake(world: &World) {
+    let secret = world.api.object("secrets", "zk-quorum-tls").unwrap();
+    world.zk("create zk -n other").await.succeeded();
+    for namespace in ["other", "default"] {
+        world
+            .api
+            .store(|it| it.put("secrets", namespace, secret.clone()));
+    }
+}
+
 #[tokio::test(start_paused = true)]
 async fn readers_name_the_origin_and_restores_warn_of_another_ensemble() {
     let (world, file) = (
@@ -260,7 +274,7 @@ async fn readers_name_the_origin_and_restores_warn_of_another_ensemble() {
         tempfile::NamedTempFile::new().unwrap(),
     );
     let file = file.path().display();
-    world.zk("create zk -n other").await.succeeded();
+    create_namesake(&world).await;
     world.zk(&format!("backup zk -o {file}")).await.succeeded();
     let warns = async |line: &str| {
         let said = world.zk(&format!("{line} {file}")).await;

@@ -17,7 +17,7 @@ use crate::fake::ensemble::Behaviour;
 #[expect(clippy::too_many_lines, reason = "the snapshot has a line per rule")]
 async fn a_healthy_ensemble() {
     let world = World::with_zk().await;
-    insta::assert_snapshot!(world.zk("check zk -o wide").await.succeeded().stdout, @r"
+    insta::assert_snapshot!(world.zk("check zk -o wide").await.succeeded().stdout, @"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     Members
@@ -86,8 +86,16 @@ async fn a_healthy_ensemble() {
       ok        NetworkPolicies do not block every client
       skipped   no scheduled backup is late: there is no schedule
       ok        Kubernetes accepts the pods of a backup and a restore
+      ok        the ensemble has the protections of a new one
       ok        no other pod has the ensemble's labels
       ok        everything could be seen
+
+    TLS and logins
+      ok        the servers' Secrets hold valid certificates
+      ok        every server presents a valid certificate
+      ok        no certificate in the ensemble's Secrets is due for renewal
+      ok        every CA can issue certificates
+      ok        the servers trust only the current CAs
 
     Made by hand
       skipped   each peer Service selects one pod: kubectl zk created the ensemble
@@ -122,7 +130,6 @@ async fn a_healthy_ensemble() {
       ok        the heap fits into every pod's memory limit
       ok        the data takes less than a third of the heap (about 0Mi of 614Mi; limit 204Mi)
       ok        initLimit leaves a new leader the time for its snapshot (a snapshot takes about 1 s, a start about 1 s and a full sync about 1 s; initLimit allows 20 s)
-      ok        the metrics of top-level znodes take less than a quarter of the heap (about 0Mi of a heap of 614Mi for 0 top-level names; limit 25 %)
       unknown   the disks synced recent writes fast: servers 1, 2 and 3 did not report it
       ok        no server's last snapshot is far behind (at most 4 transactions in this epoch; limit 1000000)
       unknown   no session has very many watches or ephemeral znodes: servers 1, 2 and 3 did not report it
@@ -130,11 +137,11 @@ async fn a_healthy_ensemble() {
       ok        the servers do not keep rejecting any client
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
       ok        no NetworkPolicy keeps the servers from each other
-      ok        NetworkPolicies admit only members to the quorum ports
+      ok        the quorum ports require TLS, or the NetworkPolicies list only members for them
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    85 ok, 1 info, 7 unknown, 6 skipped
+    90 ok, 1 info, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -152,7 +159,7 @@ async fn reports_findings_and_unknown_results() {
         .stdout
         .lines()
         .filter(|line| !line.starts_with("  ok "));
-    insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @r"
+    insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @"
     degraded · a leader that could not be asked · 2 of 3 voters in sync · not all could be asked
     cause: warning: server 2: no answer within 3s
     next: run this command
@@ -195,6 +202,9 @@ async fn reports_findings_and_unknown_results() {
       info      not everything could be seen; these rights are missing: list poddisruptionbudgets.policy
                 kubectl zk rbac status -n default
 
+    TLS and logins
+      unknown   every server presents a valid certificate: server 2 could not be asked
+
     Made by hand
       skipped   each peer Service selects one pod: kubectl zk created the ensemble
       skipped   the servers reach each other's election ports: kubectl zk created the ensemble
@@ -220,14 +230,13 @@ async fn reports_findings_and_unknown_results() {
     Load and surroundings
       unknown   the data takes less than a third of the heap: server 2 could not be asked
       unknown   initLimit leaves a new leader the time for its snapshot: server 2 could not be asked
-      unknown   the metrics of top-level znodes take less than a quarter of the heap: server 2 could not be asked
       unknown   the disks synced recent writes fast: server 2 could not be asked
       unknown   no server's last snapshot is far behind: server 2 could not be asked
       unknown   no session has very many watches or ephemeral znodes: server 2 could not be asked
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    47 ok, 1 warning, 2 info, 43 unknown, 6 skipped
+    52 ok, 1 warning, 2 info, 43 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

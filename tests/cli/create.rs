@@ -24,7 +24,7 @@ use crate::fake::ensemble::Behaviour;
 async fn makes_an_ensemble() {
     let world = World::default();
     let outcome = world.zk("create zk").await;
-    insta::assert_snapshot!(outcome, @r"
+    insta::assert_snapshot!(outcome, @"
     exit 0
     --- stdout
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
@@ -37,8 +37,12 @@ async fn makes_an_ensemble() {
     clients connect to zk-client.default.svc:2181
     --- stderr
     ensemble/zk: 16 objects created
+    the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
-    insta::assert_snapshot!(world.api.log(), @r"
+    insta::assert_snapshot!(world.api.log(), @"
+    get secrets/zk-identity
+    get secrets/zk-quorum-ca
+    get secrets/zk-quorum-tls
     get configmaps/zk
     list networkpolicies
     get networkpolicies/zk
@@ -96,6 +100,13 @@ async fn makes_an_ensemble() {
     patch configmaps/zk-addresses fieldManager=kubectl-zk fieldValidation=Strict force=true
     get configmaps/zk
     create secrets/zk-identity fieldManager=kubectl-zk
+    get secrets/zk-identity
+    get secrets/zk-identity
+    create secrets/zk-quorum-ca fieldManager=kubectl-zk
+    create secrets/zk-quorum-tls fieldManager=kubectl-zk
+    get secrets/zk-quorum-ca
+    get secrets/zk-quorum-tls
+    get cronjobs/zk-backup
     get configmaps/zk
     patch statefulsets/zk-server-1 fieldManager=kubectl-zk fieldValidation=Strict
     get configmaps/zk
@@ -109,6 +120,7 @@ async fn makes_an_ensemble() {
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
     list services labelSelector=managed-by=kubectl-zk,instance=zk
     list poddisruptionbudgets
+    get secrets/zk-identity
     create configmaps/zk-founded fieldManager=kubectl-zk
     get secrets/zk-identity
     patch secrets/zk-identity fieldManager=kubectl-zk
@@ -119,9 +131,13 @@ async fn makes_an_ensemble() {
     get configmaps/zk
     get configmaps/zk
     patch configmaps/zk fieldManager=kubectl-zk
+    get secrets/zk-quorum-ca
+    get secrets/zk-quorum-tls
     list networkpolicies
     list services labelSelector=kubectl-zk/adopted-by
     get secrets/zk-identity
+    get secrets/zk-quorum-ca
+    get secrets/zk-quorum-tls
     ");
 }
 
@@ -144,6 +160,7 @@ async fn says_how_far_every_server_is() {
     server 3: follower
     server 1: follower
     server 2: leader
+    the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
 }
 
@@ -151,7 +168,7 @@ async fn says_how_far_every_server_is() {
 async fn a_repeated_create_changes_nothing() {
     let world = World::with_zk().await;
     let outcome = world.zk("create zk").await;
-    insta::assert_snapshot!(outcome, @r"
+    insta::assert_snapshot!(outcome, @"
     exit 0
     --- stdout
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
@@ -164,6 +181,7 @@ async fn a_repeated_create_changes_nothing() {
     clients connect to zk-client.default.svc:2181
     --- stderr
     ensemble/zk unchanged
+    the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
     assert!(!world.api.changes().contains("create"));
     let names = world.api.names();
@@ -196,8 +214,9 @@ async fn a_missing_object_is_made_again() {
         store.remove("configmaps", "zk-founded");
     });
     let outcome = world.zk("create zk").await;
-    insta::assert_snapshot!(outcome.succeeded().stderr, @r"
+    insta::assert_snapshot!(outcome.succeeded().stderr, @"
     ensemble/zk: 2 objects created, 13 unchanged
+    the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
     assert!(world.api.object("configmaps", "zk-founded").is_some());
 }
@@ -222,13 +241,13 @@ async fn risky_flags_warn_and_still_apply() {
     let world = World::default();
     world.servers.size(4);
     let outcome = world
-        .zk("create zk --replicas 4 --ephemeral --service-type LoadBalancer")
+        .zk("create zk --replicas 4 --ephemeral --service-type LoadBalancer --network-policy=open")
         .await;
-    insta::assert_snapshot!(outcome.succeeded().stderr, @r"
+    insta::assert_snapshot!(outcome.succeeded().stderr, @"
     Warning: 4 servers survive the loss of 1, as 3 would: an even number adds a server that can fail, but no safety
     Warning: --ephemeral keeps the data in the pods: if all of them are lost at once, the data is gone, and only a new ensemble can take its place
-    Warning: a LoadBalancer Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall
     ensemble/zk: 19 objects created
+    the NetworkPolicy admits every client
     ");
     assert!(
         !world

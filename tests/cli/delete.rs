@@ -14,54 +14,56 @@ async fn asks_and_keeps_the_data() {
     let world = World::with_zk().await;
     insta::assert_snapshot!(
         crate::fake::without_hash(&world.zk_answering("y", "delete zk").await.to_string()),
-        @r"
-    exit 0
-    --- stdout
-    statefulset.apps/zk-server-1 deleted
-    statefulset.apps/zk-server-2 deleted
-    statefulset.apps/zk-server-3 deleted
-    service/zk-client deleted
-    service/zk-election-1 deleted
-    service/zk-election-2 deleted
-    service/zk-election-3 deleted
-    service/zk-peer-1 deleted
-    service/zk-peer-2 deleted
-    service/zk-peer-3 deleted
-    networkpolicy.networking.k8s.io/zk deleted
-    poddisruptionbudget.policy/zk deleted
-    configmap/zk-addresses deleted
-    configmap/zk-config-HASH deleted
-    configmap/zk-founded deleted
-    configmap/zk deleted
-    --- stderr
-    to be deleted:
-      statefulset.apps/zk-server-1
-      statefulset.apps/zk-server-2
-      statefulset.apps/zk-server-3
-      service/zk-client
-      service/zk-election-1
-      service/zk-election-2
-      service/zk-election-3
-      service/zk-peer-1
-      service/zk-peer-2
-      service/zk-peer-3
-      networkpolicy.networking.k8s.io/zk
-      poddisruptionbudget.policy/zk
-      configmap/zk-addresses
-      configmap/zk-config-HASH
-      configmap/zk-founded
-      configmap/zk
-    to be kept:
-      persistentvolumeclaim/data-zk-server-1-0
-      persistentvolumeclaim/data-zk-server-2-0
-      persistentvolumeclaim/data-zk-server-3-0
-      secret/zk-identity
-    Delete ensemble zk in namespace default, context test? 3 clients are connected. (y/N): hint: the disks and the identity are kept:
-        kubectl zk create zk -n default
-      reuses them,
-        kubectl zk delete zk --delete-data -n default
-      deletes them and all data
-    "
+        @"
+        exit 0
+        --- stdout
+        statefulset.apps/zk-server-1 deleted
+        statefulset.apps/zk-server-2 deleted
+        statefulset.apps/zk-server-3 deleted
+        service/zk-client deleted
+        service/zk-election-1 deleted
+        service/zk-election-2 deleted
+        service/zk-election-3 deleted
+        service/zk-peer-1 deleted
+        service/zk-peer-2 deleted
+        service/zk-peer-3 deleted
+        networkpolicy.networking.k8s.io/zk deleted
+        poddisruptionbudget.policy/zk deleted
+        configmap/zk-addresses deleted
+        configmap/zk-config-HASH deleted
+        configmap/zk-founded deleted
+        configmap/zk deleted
+        --- stderr
+        to be deleted:
+          statefulset.apps/zk-server-1
+          statefulset.apps/zk-server-2
+          statefulset.apps/zk-server-3
+          service/zk-client
+          service/zk-election-1
+          service/zk-election-2
+          service/zk-election-3
+          service/zk-peer-1
+          service/zk-peer-2
+          service/zk-peer-3
+          networkpolicy.networking.k8s.io/zk
+          poddisruptionbudget.policy/zk
+          configmap/zk-addresses
+          configmap/zk-config-HASH
+          configmap/zk-founded
+          configmap/zk
+        to be kept:
+          persistentvolumeclaim/data-zk-server-1-0
+          persistentvolumeclaim/data-zk-server-2-0
+          persistentvolumeclaim/data-zk-server-3-0
+          secret/zk-quorum-ca
+          secret/zk-quorum-tls
+          secret/zk-identity
+        Delete ensemble zk in namespace default, context test? 3 clients are connected. (y/N): hint: the disks and the identity are kept:
+            kubectl zk create zk -n default
+          reuses them,
+            kubectl zk delete zk --delete-data -n default
+          deletes them and all data
+        "
     );
     insta::assert_snapshot!(world.api.changes(), @"
     patch configmaps/zk fieldManager=kubectl-zk
@@ -88,11 +90,13 @@ async fn asks_and_keeps_the_data() {
     delete configmaps/zk-founded uid=configmaps/zk-founded#1
     delete configmaps/zk uid=configmaps/zk#1
     ");
-    insta::assert_snapshot!(world.api.names().join("\n"), @r"
+    insta::assert_snapshot!(world.api.names().join("\n"), @"
     persistentvolumeclaims/data-zk-server-1-0
     persistentvolumeclaims/data-zk-server-2-0
     persistentvolumeclaims/data-zk-server-3-0
     secrets/zk-identity
+    secrets/zk-quorum-ca
+    secrets/zk-quorum-tls
     ");
 }
 

@@ -350,13 +350,13 @@ async fn tls_warns_of_a_release_that_cannot_reload_certificates() {
 async fn create_keeps_what_its_flags_omit_and_can_be_repeated() {
     let original = "--replicas 3 --memory 512Mi --config tickTime=3000 --jvm-flags=-Da=b";
     let world = created(original).await;
-    world.zk(&format!("update zk {TTL_ON} --jvm-flags=-Djute.maxbuffer=8388608 --memory 1Gi --pod-label a=b --metrics=false")).await.succeeded();
+    world.zk(&format!("update zk {TTL_ON} --jvm-flags=-Djute.maxbuffer=8388608 --memory 1Gi --pod-label a=b --metrics")).await.succeeded();
     let mut expected = intent(&world);
     expected["memory"] = "512Mi".into();
     expected["jvmFlags"] = "-Djute.maxbuffer=8388608 -Da=b".into();
     world.zk("delete zk --yes").await.succeeded();
     let begun = world.zk(&format!("create zk {original} --no-wait")).await;
-    let kept = "that the flags omit: config.extendedTypesEnabled, jvmFlags, metrics, podLabels.a\n";
+    let kept = "that the flags omit: config.extendedTypesEnabled, jvmFlags, podLabels.a\n";
     assert!(begun.succeeded().stderr.contains(kept), "{begun}");
     for _ in 0..2 {
         world.zk(&format!("create zk {original}")).await.succeeded();

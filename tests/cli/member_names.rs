@@ -4,6 +4,7 @@ use kubectl_zk::testing::Exit;
 use serde_json::json;
 
 use crate::fake::World;
+use crate::security::created;
 use crate::third_party::make;
 
 /// Has the managed `zk` and `second`, the manually created `old`, and the third-party `a` and `b`.
@@ -55,7 +56,7 @@ async fn members_of_every_origin() {
 
 #[tokio::test(start_paused = true)]
 async fn each_reading_verb_acts_on_the_whole_ensemble() {
-    let world = World::with_zk().await;
+    let world = created("--metrics").await;
     world.api.store(|store| store.log = "started\n");
     for line in [
         "status NAME",

@@ -19,7 +19,7 @@ use crate::fake::World;
 async fn created(flags: &str) -> World {
     let world = World::default();
     world
-        .zk(&format!("create zk -q --no-wait {flags}"))
+        .zk(&format!("create zk -q --no-wait --metrics {flags}"))
         .await
         .succeeded();
     world.api.reset();

@@ -78,6 +78,7 @@ async fn up() {
     });
     insta::assert_snapshot!(change.cloned().collect::<Vec<_>>().join("\n"), @"
     zk-server-1-0 auth
+    zk-server-1-0 auth
     zk-server-1-0 reconfig server.4=10.96.0.4:2888:3888:participant;2181,server.5=10.96.0.5:2888:3888:participant;2181||4294967296
     zk-server-1-0 auth
     zk-server-1-0 create /zookeeper/kubectl-zk-
@@ -228,7 +229,7 @@ async fn the_current_size_changes_nothing() {
 async fn created_with_observers() {
     let world = World::default();
     world.servers.set_members(Members::new(3, 0, 1));
-    insta::assert_snapshot!(world.zk("create zk --observers 1").await, @r"
+    insta::assert_snapshot!(world.zk("create zk --observers 1").await, @"
     exit 0
     --- stdout
     healthy · leader 1 · 3 of 3 voters in sync · survives 1 more failure
@@ -244,5 +245,6 @@ async fn created_with_observers() {
     ensemble/zk: 19 objects created
     (1 of 2) reconfigure: server 4 observes
     (2 of 2) commit a write under the new member list
+    the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
 }

@@ -245,7 +245,7 @@ fn a_stalled_apply_overwrites_no_object_that_a_later_command_has_written() {
         ("up; up", "statefulsets/zk-server-4"),
         ("up; up", "services/zk-peer-4"),
         ("create; up", "poddisruptionbudgets/zk"),
-        ("create-new; setting", "networkpolicies/zk"),
+        ("create-new; create", "networkpolicies/zk"),
     ]
     .into_iter()
     .filter(|(pair, object)| {

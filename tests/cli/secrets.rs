@@ -52,6 +52,7 @@ async fn no_verb_tells_the_password() {
         "exec zk conf envi mntr -v9",
         "exec zk srvr -o json -v9",
         "top zk -o json -v9",
+        "update zk --metrics -v9",
         "monitoring zk -v9",
         "restart zk -v9",
         "update zk --memory 2Gi --storage 9Gi --dry-run -v9",

@@ -40,6 +40,36 @@ pub(crate) async fn created(flags: &str) -> World {
     world
 }
 
+/// Gives the intent ConfigMap the defaults of 0.1.2.
+pub(crate) fn remove_protections(intent: &mut Value) {
+    let text = &mut intent["data"]["ensemble.json"];
+    let mut settings: Value = text.as_str().unwrap().parse().unwrap();
+    settings["security"]
+        .as_object_mut()
+        .unwrap()
+        .remove("quorumTls");
+    let defaults = settings["defaults"]["config"].as_object_mut().unwrap();
+    defaults.retain(|key, _| !key.starts_with("4lw.") && !key.starts_with("admin."));
+    if settings["networkPolicyMode"] == "namespace" {
+        settings["networkPolicyMode"] = "open".into();
+    }
+    *text = settings.to_string().into();
+}
+
+/// Like [`created`], but without the protections, as 0.1.2 created it. The flags must not need TLS.
+pub(crate) async fn created_unprotected(flags: &str) -> World {
+    let mut intent = created(flags).await.api.object("configmaps", "zk").unwrap();
+    remove_protections(&mut intent);
+    let world = World::default();
+    world.servers.set_members(Members::new(3, 0, 1));
+    world
+        .api
+        .store(|it| it.put("configmaps", "default", intent));
+    world.zk("create zk -q").await.succeeded();
+    world.api.reset();
+    world
+}
+
 /// The data of all Secrets, by name.
 fn secrets(world: &World) -> BTreeMap<String, Value> {
     let names = world.api.names();

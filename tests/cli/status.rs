@@ -32,16 +32,18 @@ async fn healthy() {
     3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h
     --- stderr
     ");
-    insta::assert_snapshot!(world.api.log(), @r"
+    insta::assert_snapshot!(world.api.log(), @"
     list pods labelSelector=name=zookeeper-pod,instance=zk
     get secrets/zk-identity
     list networkpolicies
     list configmaps labelSelector=managed-by=kubectl-zk,instance=zk
+    get secrets/zk-quorum-ca
     get nodes/node-1 in all
     get nodes/node-2 in all
     get nodes/node-3 in all
     list services labelSelector=kubectl-zk/adopted-by
     list statefulsets labelSelector=managed-by=kubectl-zk,instance=zk
+    get secrets/zk-quorum-tls
     list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
     list services labelSelector=managed-by=kubectl-zk,instance=zk
     list poddisruptionbudgets

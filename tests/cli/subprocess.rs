@@ -120,15 +120,15 @@ spec:
     image: exporter:1
     resources: {limits: {cpu: 1}}
 ";
-    insta::assert_snapshot!(told(&line, template), @r"
+    insta::assert_snapshot!(told(&line, template), @"
     exit 0
     --- stdout
     zookeeper-server-1 docker.io/library/zookeeper:3.9.7 TZ /certs
     exporter exporter:1  
     --- stderr
-    hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
+    hint: no NetworkPolicy is printed; to admit only some clients, add --network-policy=isolated if other policies select the pods, and --network-policy=namespace otherwise
     hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0
-    hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
+    hint: the Secrets that the servers need are not printed: --with-identity prints fresh ones, and `kubectl zk create zk` creates them
     ");
     insta::assert_snapshot!(told(&line, "spec: {hostNetwork: true}"), @r"
     exit 2

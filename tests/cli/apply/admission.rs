@@ -235,7 +235,7 @@ async fn a_node_port_that_is_taken_creates_nothing() {
     enforce(&world, "services", |it| {
         (it["spec"]["ports"][0]["nodePort"] == 30181).then_some("port is already allocated")
     });
-    let flags = "--service-type NodePort --node-port client=30181";
+    let flags = "--service-type NodePort --network-policy=open --node-port client=30181";
     assert_says(
         world.zk(&format!("create zk {flags}")).await.failed(),
         "already allocated",

@@ -186,7 +186,10 @@ async fn a_refusal_names_the_values_that_lift_it() {
             "--force=heap=300Mi --force=jvmFlags=sha256:",
         ),
     ] {
-        let world = applied("").await;
+        let (world, spec) = (
+            applied("networkPolicy: open").await,
+            &format!("networkPolicy: open, {spec}"),
+        );
         set_data_size(&world, 150);
         run_client_in(&world, "app");
         world.api.store(|it| {
@@ -202,10 +205,14 @@ async fn a_refusal_names_the_values_that_lift_it() {
 
 #[tokio::test(start_paused = true)]
 async fn a_forced_value_covers_its_interrupted_update_and_nothing_else() {
-    let (world, spec, flag) = (applied("").await, "memory: 512Mi", "--force=memory=512Mi");
+    let (world, spec, flag) = (
+        applied("networkPolicy: open").await,
+        "networkPolicy: open, memory: 512Mi",
+        "--force=memory=512Mi",
+    );
     set_data_size(&world, 150);
     run_client_in(&world, "app");
-    let other = "memory: 512Mi, allowFrom: [shop]";
+    let other = "networkPolicy: open, memory: 512Mi, allowFrom: [shop]";
     assert_refused(&world, other, flag, "--force").await;
     let eviction = Trigger::Always("create pods/zk-server-3-0/eviction");
     kill(&world, eviction, apply(&world, spec, flag)).await;
@@ -213,7 +220,7 @@ async fn a_forced_value_covers_its_interrupted_update_and_nothing_else() {
     apply(&world, spec, &format!("{NIGHT} {flag}"))
         .await
         .succeeded();
-    for later in ["memory: 500Mi", other] {
+    for later in ["networkPolicy: open, memory: 500Mi", other] {
         assert_refused(&world, later, flag, "--force").await;
     }
     for invalid in ["--force=memory", "--force=memroy=1Gi", "--force=false"] {
@@ -244,13 +251,18 @@ async fn a_release_recreates_a_policy_that_denies_a_client_only_by_force() {
 
 #[tokio::test(start_paused = true)]
 async fn a_refused_rollback_names_all_that_a_new_release_needs() {
-    let (world, first) = (applied("").await, "--release 1 --weaken-security");
-    apply(&world, "", first).await.succeeded();
-    apply(&world, "allowFrom: [10.0.0.0/8]", "--release 2")
-        .await
-        .succeeded();
-    let flags = suggested(&apply(&world, "", first).await, "--weaken-security=");
-    apply(&world, "", &format!("--release 3 {flags}"))
+    let open = "networkPolicy: open";
+    let (world, first) = (applied(open).await, "--release 1 --weaken-security");
+    apply(&world, open, first).await.succeeded();
+    apply(
+        &world,
+        "networkPolicy: open, allowFrom: [10.0.0.0/8]",
+        "--release 2",
+    )
+    .await
+    .succeeded();
+    let flags = suggested(&apply(&world, open, first).await, "--weaken-security=");
+    apply(&world, open, &format!("--release 3 {flags}"))
         .await
         .succeeded();
 }

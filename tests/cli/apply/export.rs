@@ -215,7 +215,7 @@ async fn the_settings_of_2efd1db_survive_a_round_trip() {
     let expected = json!({
         "replicas": 1, "image": "zookeeper:3.9.5", "storage": "1Gi", "cpu": "0", "memory": "512Mi",
         "config": {"preAllocSize": "8", "snapCount": "12", "snapshot.compression.method": "gz"},
-        "networkPolicy": "false",
+        "networkPolicy": "false", "metrics": true,
     });
     assert_eq!(exported(&world).await, expected);
 }
@@ -316,11 +316,11 @@ async fn a_change_of_the_namespace_does_not_change_the_defaults() {
 #[tokio::test(start_paused = true)]
 async fn removed_fields_return_to_their_defaults() {
     let spec = format!(
-        "image: '{OLD_IMAGE}', cpu: 1, memory: 2Gi, networkPolicy: false, metrics: false, \
+        "image: '{OLD_IMAGE}', cpu: 1, memory: 2Gi, networkPolicy: false, metrics: true, \
          shutdownDelay: 9s, config: {{tickTime: 3000}}, podLabels: {{a: b}}, serviceAccount: zk"
     );
     let world = applied(&spec).await;
-    apply(&world, "", "--yes").await.succeeded();
+    apply(&world, "", "--yes --force").await.succeeded();
     assert_eq!(intent(&world), intent(&created("").await));
     assert_writes_nothing(&world, "").await;
 }
@@ -334,7 +334,7 @@ async fn a_manual_update_of_omitted_fields_is_undone() {
         .zk(&format!("update zk --image mirror/zookeeper:3.9.7 {flags}"))
         .await
         .succeeded();
-    apply(&world, "", "--yes").await.succeeded();
+    apply(&world, "", "--yes --force").await.succeeded();
     assert_eq!(intent(&world), before);
 }
 

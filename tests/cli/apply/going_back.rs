@@ -2,6 +2,7 @@
 
 mod matrix;
 
+use crate::security::created_unprotected;
 use std::time::Duration;
 
 use super::*;
@@ -114,7 +115,7 @@ async fn a_new_command_during_an_outage_reaches_the_servers_that_are_down() {
 #[tokio::test(start_paused = true)]
 async fn each_tls_stage_is_tried_by_one_server() {
     for stage in 1..=2 {
-        let world = serving(3, "").await;
+        let world = created_unprotected("").await;
         world.api.store(|it| it.controllers.pace.starting = 5);
         let has_ended = || pod_starts(&world) == 3 + 3 * stage;
         let update = world.zk("update zk --tls");
@@ -122,7 +123,7 @@ async fn each_tls_stage_is_tried_by_one_server() {
             .await
             .failed();
         assert_eq!(reached(&world), [2]);
-        world.zk("update zk --undo").await.succeeded();
+        world.zk("update zk --undo --force").await.succeeded();
     }
 }
 

@@ -1,12 +1,14 @@
 //! A successful `apply` means that clients can work, and `status` reports one that failed.
 
 use super::*;
+use crate::apply::empty;
 
 type Fault = fn(&World);
 
 #[tokio::test(start_paused = true)]
 async fn missing_objects_are_shown_and_recreated_without_a_restart() {
-    let world = applied("").await;
+    let spec = "networkPolicy: open";
+    let world = applied(spec).await;
     let config = world
         .api
         .names()
@@ -23,7 +25,7 @@ async fn missing_objects_are_shown_and_recreated_without_a_restart() {
         &config,
     ] {
         remove(&world, object);
-        let diff = with_file(&world, "diff", document("")).await;
+        let diff = with_file(&world, "diff", document(spec)).await;
         let (_, name) = object.split_once('/').unwrap();
         assert!(
             diff.failed()
@@ -31,11 +33,11 @@ async fn missing_objects_are_shown_and_recreated_without_a_restart() {
                 .ends_with(&format!("/{name}\n  missing\n")),
             "{diff}"
         );
-        apply(&world, "", NIGHT).await.succeeded();
+        apply(&world, spec, NIGHT).await.succeeded();
         assert!(exists(&world, object), "{object}");
     }
     assert_eq!(pod_starts(&world), 3);
-    assert_unchanged(&world, "").await;
+    assert_unchanged(&world, spec).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -65,17 +67,30 @@ async fn a_lost_disk_identity_or_ca_is_not_replaced() {
 #[tokio::test(start_paused = true)]
 async fn a_deleted_policy_that_may_deny_a_client_returns_for_the_quorum_ports_only() {
     let policy = |it: &World| it.api.object("networkpolicies", "zk").unwrap()["spec"].take();
-    let open = policy(&applied("").await);
+    let open = policy(&applied("networkPolicy: open").await);
     let hide_pods: Fault = |it| {
         it.api
             .fault(Trigger::Always("list pods in all"), ApiFault::Forbidden);
     };
     for (spec, fault, held) in [
-        ("allowFrom: [shop]", hide_pods, Some("allowFrom")),
-        ("allowFrom: [192.0.2.0/24]", |_| (), Some("allowFrom")),
+        (
+            "networkPolicy: open, allowFrom: [shop]",
+            hide_pods,
+            Some("allowFrom"),
+        ),
+        (
+            "networkPolicy: open, allowFrom: [192.0.2.0/24]",
+            |_| (),
+            Some("allowFrom"),
+        ),
+        ("", |_| (), Some("networkPolicy")),
         ("networkPolicy: isolated", |_| (), Some("networkPolicy")),
-        ("allowFrom: [10.99.0.0/16]", hide_pods, None),
-        ("allowFrom: [app]", |_| (), None),
+        (
+            "networkPolicy: open, allowFrom: [10.99.0.0/16]",
+            hide_pods,
+            None,
+        ),
+        ("networkPolicy: open, allowFrom: [app]", |_| (), None),
     ] {
         let world = applied(spec).await;
         let declared = policy(&world);
@@ -103,14 +118,19 @@ async fn a_deleted_policy_that_may_deny_a_client_returns_for_the_quorum_ports_on
 
 #[tokio::test(start_paused = true)]
 async fn the_night_after_a_refused_rollback_closes_the_quorum_ports() {
-    let world = applied("").await;
+    let open = "networkPolicy: open";
+    let world = applied(open).await;
     run_client_in(&world, "app");
-    apply(&world, "allowFrom: [shop]", "--release 2 --force")
-        .await
-        .succeeded();
-    assert_refused(&world, "", "--release 1", "widens allowFrom").await;
+    apply(
+        &world,
+        "networkPolicy: open, allowFrom: [shop]",
+        "--release 2 --force",
+    )
+    .await
+    .succeeded();
+    assert_refused(&world, open, "--release 1", "widens allowFrom").await;
     remove(&world, "networkpolicies/zk");
-    apply(&world, "", NIGHT).await.succeeded();
+    apply(&world, open, NIGHT).await.succeeded();
     assert!(exists(&world, "networkpolicies/zk"));
 }
 
@@ -260,8 +280,9 @@ async fn a_rollback_does_not_erase_the_last_failure() {
 
 #[tokio::test(start_paused = true)]
 async fn status_reports_a_daily_run_that_is_overdue_or_never_reached_the_ensemble() {
-    let world = applied("").await;
+    let world = empty(3);
     world.api.set_clock_ahead(-3 * 24);
+    apply(&world, "", "--yes").await.succeeded();
     apply(&world, "", NIGHT).await.succeeded();
     world.api.set_clock_ahead(0);
     assert_eq!(findings(&world, "status zk").await, ["failed-apply"]);
@@ -290,7 +311,7 @@ async fn the_night_that_continues_an_update_leaves_a_deleted_policy_open() {
     remove(&world, "networkpolicies/zk");
     assert_says(
         apply(&world, spec, NIGHT).await.failed(),
-        "holds these fields: allowFrom",
+        "holds these fields: networkPolicy, allowFrom",
     );
     let policy = world.api.object("networkpolicies", "zk").unwrap();
     assert!(!policy["spec"].to_string().contains("shop"));

@@ -6,12 +6,12 @@ use super::*;
 async fn a_reversal_that_may_do_harm_is_held_until_an_unscheduled_run() {
     for (spec, command, line) in [
         (
-            "serviceType: LoadBalancer",
+            "serviceType: LoadBalancer, networkPolicy: open",
             "update zk --load-balancer-source-range 192.0.2.0/24",
             "- 192.0.2.0/24",
         ),
         (
-            "serviceType: LoadBalancer",
+            "serviceType: LoadBalancer, networkPolicy: open",
             "update zk --service-annotation internal=on",
             "internal:",
         ),
@@ -154,14 +154,13 @@ async fn a_value_that_weakens_security_is_held_but_not_advised() {
         ("tls: both", "--tls=off"),
         ("sasl: true, users: [{name: app}]", "--sasl=false"),
         ("sasl: true, requireAuth: sasl", "--require-auth none"),
-        ("", "--service-type LoadBalancer"),
+        (
+            "networkPolicy: open",
+            "--service-type LoadBalancer --network-policy=open",
+        ),
         (
             "",
             "--jvm-flags=-Dcom.sun.management.jmxremote.authenticate=false",
-        ),
-        (
-            "config: {enforce.auth.enabled: true, enforce.auth.schemes: digest}",
-            "--unset config",
         ),
     ];
     for (spec, flags) in cases {

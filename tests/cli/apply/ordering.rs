@@ -79,7 +79,11 @@ async fn each_loss_needs_its_flag() {
             "networkPolicy: open",
             "--weaken-security",
         ),
-        ("allowFrom: [10.0.0.0/8]", "", "--weaken-security"),
+        (
+            "networkPolicy: open, allowFrom: [10.0.0.0/8]",
+            "networkPolicy: open",
+            "--weaken-security",
+        ),
         ("users: [{name: app}]", "", "--delete-users"),
         ("", "storageClass: fast", "--replace-disks"),
     ] {

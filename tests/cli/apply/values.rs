@@ -39,7 +39,7 @@ async fn the_account_of_the_backups_gets_a_cloud_identity() {
 
 #[tokio::test(start_paused = true)]
 async fn the_client_service_has_its_ports_and_policies() {
-    let spec = "serviceType: NodePort, tls: both, nodePorts: {client-tls: 30182}, \
+    let spec = "serviceType: NodePort, networkPolicy: open, tls: both, nodePorts: {client-tls: 30182}, \
         externalTrafficPolicy: Local, ipFamilyPolicy: PreferDualStack";
     let world = applied(spec).await;
     let service = &world.api.object("services", "zk-client").unwrap()["spec"];
@@ -163,7 +163,7 @@ async fn values_without_the_expected_effect_get_a_warning() {
         ("--image mirror.example/zk:1.2.3", ""),
         ("--log-level debug", "password"),
         (
-            "--service-type NodePort --node-port client=80",
+            "--service-type NodePort --network-policy=open --node-port client=80",
             "30000 to 32767",
         ),
         ("--image zookeeper:3.9", "another release tomorrow"),
@@ -185,7 +185,7 @@ async fn values_without_the_expected_effect_get_a_warning() {
             "--log-level",
         ),
         (
-            "--service-type NodePort --node-port client-tls=30182",
+            "--service-type NodePort --network-policy=open --node-port client-tls=30182",
             "no port client-tls",
         ),
     ] {
@@ -215,7 +215,10 @@ fn no_replicas_leads_to_the_commands_that_stop_and_start() {
 
 #[tokio::test(start_paused = true)]
 async fn the_dashboard_has_the_fields_that_grafanas_schema_requires() {
-    let outcome = applied("").await.zk("monitoring zk --for grafana").await;
+    let outcome = applied("metrics: true")
+        .await
+        .zk("monitoring zk --for grafana")
+        .await;
     let model: Value = serde_json::from_str(&outcome.succeeded().stdout).unwrap();
     assert!(model["annotations"]["list"].is_array() && model["panels"][0]["panels"].is_array());
 }

@@ -40,7 +40,7 @@ async fn no_plan_prints_a_password() {
 
 #[tokio::test(start_paused = true)]
 async fn text_has_the_names_of_the_file_and_json_has_the_stored_paths() {
-    let world = applied("").await;
+    let world = applied("metrics: true").await;
     let spec = "sasl: true, users: [{name: app}], metrics: false, heap: 500Mi, tolerations: [a]";
     let plan = apply(&world, spec, "--dry-run").await.stdout;
     let diff = with_file(&world, "diff", document(spec)).await.stdout;
@@ -105,20 +105,6 @@ async fn a_suggested_setting_is_a_field_where_a_file_manages_the_ensemble() {
         said.contains("set spec.") && said.contains("zk update"),
         "{said}"
     );
-}
-
-#[tokio::test(start_paused = true)]
-async fn an_open_service_is_told_only_of_settings_that_it_accepts() {
-    for (kind, has_ranges) in [("NodePort", false), ("LoadBalancer", true)] {
-        let line = format!("create zk --service-type {kind} --dry-run=client");
-        let said = empty(3).zk(&line).await.stderr;
-        assert_eq!(
-            said.contains("--load-balancer-source-range"),
-            has_ranges,
-            "{said}"
-        );
-        assert_eq!(said.contains("--require-auth"), !has_ranges, "{said}");
-    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -82,7 +82,7 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     --- stdout
     --- stderr
     the server takes no observer: asking its AdminServer for a snapshot
-    error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot (the AdminServer answered: Unknown command: nosuchcommand)
+    error: cannot copy the data of server 2: its port for followers cannot be reached: connection refused; and its AdminServer sends no snapshot (the AdminServer answered: Unknown command: nosuchcommand)
     hint: the AdminServer sends snapshots only from ZooKeeper 3.9 on
     hint: back up the server's files instead, and add any flags such as -o or --encrypt-to: kubectl exec zk-server-2-0 -c zookeeper-server-2 -n default -- sh -c 'cd / && tar -chf - $(for f in snapshot log; do find . -path ./proc -prune -o -path "*/version-2/$f.*" -print 2>/dev/null; done) | gzip -1' | kubectl zk backup zk --from - -n default
 
@@ -90,7 +90,7 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     --- stdout
     --- stderr
     the server takes no observer: asking its AdminServer for a snapshot
-    error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot: the connection to the AdminServer broke (unexpected end of file)
+    error: cannot copy the data of server 2: its port for followers cannot be reached: connection refused; and its AdminServer sends no snapshot (the connection to the AdminServer broke); unexpected end of file
     hint: back up the server's files instead, and add any flags such as -o or --encrypt-to: kubectl exec zk-server-2-0 -c zookeeper-server-2 -n default -- sh -c 'cd / && tar -chf - $(for f in snapshot log; do find . -path ./proc -prune -o -path "*/version-2/$f.*" -print 2>/dev/null; done) | gzip -1' | kubectl zk backup zk --from - -n default
     "#);
 }

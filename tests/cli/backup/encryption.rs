@@ -6,6 +6,7 @@ use age::secrecy::ExposeSecret as _;
 use kubectl_zk::testing::Exit;
 use serde_json::Value;
 
+use crate::backup::create_namesake;
 use crate::backup::samples::BACKUP;
 use crate::backup::samples::Scratch;
 use crate::backup::unpacked;
@@ -263,7 +264,7 @@ async fn a_deleted_secret_is_named() {
 #[tokio::test(start_paused = true)]
 async fn retention_needs_no_key() {
     let (world, (scratch, flag)) = (World::with_zk().await, keys());
-    world.zk("create zk -n other").await.succeeded();
+    create_namesake(&world).await;
     let back_up = async |flags: &str| {
         let line = format!("backup zk {} {flags}", scratch.path("out").display());
         let made = world.zk(&line).await;

@@ -8,6 +8,7 @@ use crate::backup::encryption::keys;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::security::created_unprotected;
 
 /// These tests only store the CronJob, so nothing connects to the bucket.
 const SCHEDULE: &str = "backup zk --schedule @daily --to=s3://b/zk/ --image=zk:1 --s3-secret=zk-identity --ephemeral-storage=4Gi --keep=30 --keep-days=9 --compression=zstd --s3-endpoint=https://s3.invalid/ --timeout=60s";
@@ -18,10 +19,12 @@ const LOGIN: [&str; 3] = ["zk-client-tls", "zk-quorum-tls", "zk-user-kubectl-zk"
 fn granted(world: &World) -> Vec<Value> {
     let role = world.api.object("roles", "zk-backup").unwrap();
     let rules = role["rules"].as_array().unwrap().iter();
-    rules
+    let mut names: Vec<Value> = rules
         .filter(|it| it["resources"][0] == "secrets")
         .flat_map(|it| it["resourceNames"].as_array().unwrap().clone())
-        .collect()
+        .collect();
+    names.sort_by_key(Value::to_string);
+    names
 }
 
 async fn fix_of_check(world: &World) -> Option<String> {
@@ -39,6 +42,12 @@ fn deny(world: &World, requests: &[&'static str]) {
     }
 }
 
+async fn unprotected_with_schedule(flags: &str) -> World {
+    let world = created_unprotected(flags).await;
+    world.zk(SCHEDULE).await.succeeded();
+    world
+}
+
 /// Makes the schedule look like one of an earlier release.
 fn remove_record(world: &World) {
     world
@@ -49,7 +58,7 @@ fn remove_record(world: &World) {
 #[tokio::test(start_paused = true)]
 async fn update_grants_access_before_the_first_restart() {
     let world = after(&["create zk", SCHEDULE, &format!("{SECURE} --dry-run")]).await;
-    assert!(granted(&world).is_empty());
+    assert_eq!(granted(&world), ["zk-quorum-tls"]);
     let job = world.api.object("cronjobs", "zk-backup");
     world.api.reset();
     world.zk(SECURE).await.succeeded();
@@ -94,7 +103,7 @@ async fn without_the_rights_update_ends_with_the_command_and_check_repeats_it() 
         (&["get roles", "get cronjobs"], true),
         (&["get roles"], false),
     ] {
-        let world = after(&["create zk", SCHEDULE]).await;
+        let world = unprotected_with_schedule("").await;
         if !has_record {
             remove_record(&world);
         }
@@ -118,7 +127,7 @@ async fn without_the_rights_update_ends_with_the_command_and_check_repeats_it() 
 
 #[tokio::test(start_paused = true)]
 async fn an_administrator_gets_the_flags_that_update_could_not_read() {
-    let world = after(&["create zk", SCHEDULE]).await;
+    let world = unprotected_with_schedule("").await;
     remove_record(&world);
     deny(&world, &["get roles", "get cronjobs"]);
     let said = world.zk(SECURE).await;
@@ -135,7 +144,7 @@ async fn an_administrator_gets_the_flags_that_update_could_not_read() {
 
 #[tokio::test(start_paused = true)]
 async fn a_working_schedule_that_cannot_be_read_raises_no_alarm() {
-    let world = after(&["create zk --sasl", SCHEDULE]).await;
+    let world = unprotected_with_schedule("--sasl").await;
     remove_record(&world);
     deny(&world, &["get roles", "get cronjobs"]);
     let said = world.zk("update zk --memory 2Gi").await;

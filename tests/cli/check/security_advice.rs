@@ -3,6 +3,8 @@
 use crate::check::overload::result;
 use crate::fake::World;
 use crate::security::created;
+use serde_json::Value;
+use serde_json::json;
 
 #[tokio::test(start_paused = true)]
 async fn a_release_with_vulnerabilities_is_named() {
@@ -54,10 +56,20 @@ async fn digest_and_ip_are_no_required_login() {
     for schemes in ["sasl,digest", "ip"] {
         let world = World::default();
         let said = world.zk(&format!("create zk {enforce}={schemes}")).await;
-        assert!(
-            said.succeeded().stderr.contains("every client can pass"),
-            "{said}"
-        );
+        assert!(said.stderr.contains("every client can pass"), "{said}");
+        assert_eq!(world.api.applied_changes(), "");
+
+        // An earlier release accepted these settings.
+        world.zk("create zk").await.succeeded();
+        world.api.store(|it| {
+            it.change("configmaps", "zk", |map| {
+                let text = &mut map["data"]["ensemble.json"];
+                let mut intent: Value = text.as_str().unwrap().parse().unwrap();
+                intent["config"] =
+                    json!({"enforce.auth.enabled": "true", "enforce.auth.schemes": schemes});
+                *text = intent.to_string().into();
+            })
+        });
         let found = result(&world, "ineffective-login").await;
         assert_eq!(found["result"], "warning", "{found}");
 

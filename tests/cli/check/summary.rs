@@ -12,20 +12,21 @@ async fn groups_that_passed_take_one_line_each() {
     let said = world.zk("check zk").await;
     let lines = said.succeeded().stdout.lines();
     let outline: Vec<&str> = lines.filter(|it| !it.starts_with(' ')).collect();
-    insta::assert_snapshot!(outline.join("\n"), @r"
+    insta::assert_snapshot!(outline.join("\n"), @"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     Members             9 ok
     Servers             13 ok
     Disks and changes   22 ok
-    Kubernetes          16 ok, 1 skipped
+    Kubernetes          17 ok, 1 skipped
+    TLS and logins      5 ok
     Made by hand        3 skipped
 
     Capacity and settings
 
     Load and surroundings
 
-    85 ok, 1 info, 7 unknown, 6 skipped; -o wide lists them all
+    90 ok, 1 info, 7 unknown, 6 skipped; -o wide lists them all
     ");
     // A group that did not pass entirely has its measurements, unless a server is down.
     assert!(said.stdout.contains("requests; limit 500)"), "{said}");

@@ -13,6 +13,7 @@ use crate::backup::samples::tree;
 use crate::compatibility::RELEASES;
 use crate::fake::World;
 use crate::fake::members::Members;
+use crate::security::remove_protections;
 
 const RELEASE: &str = "tests/releases/34f17e07";
 
@@ -149,6 +150,11 @@ async fn apply_keeps_the_released_scripts_until_the_pods_change() {
     world
         .api
         .store(|it| it.put("persistentvolumeclaims", "default", claim));
+    file = file.replace("  sasl:", "  metrics: true\n  sasl:");
+    with_file(&world, "apply --yes", &file).await.succeeded();
+    world
+        .api
+        .store(|it| it.change("configmaps", "zk", remove_protections));
     with_file(&world, "apply --yes", &file).await.succeeded();
     let new = configs(&world).remove(0);
     let mut config = world.api.object("configmaps", &new).unwrap();
@@ -186,12 +192,8 @@ async fn apply_keeps_the_released_scripts_until_the_pods_change() {
         ("team: shop", "team: bank"),
     ] {
         file = file.replace(from, to);
-        assert!(
-            !with_file(&world, "diff", &file)
-                .await
-                .stdout
-                .contains("volumes")
-        );
+        let diff = with_file(&world, "diff", &file).await;
+        assert!(!diff.stdout.contains("volumes"), "{diff}");
         with_file(&world, "apply --yes", &file).await.succeeded();
         assert_eq!(pod(), first, "{to}");
         assert!(configs(&world).iter().any(|it| it == old), "{to}");

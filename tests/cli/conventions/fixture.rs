@@ -104,7 +104,7 @@ impl Fixture {
             .tree(|tree| tree.add(["/zookeeper/quota", "/app/child"]));
         match cluster {
             "plain" => {
-                run("create zk");
+                run("create zk --metrics");
                 run("znode quota set zk /app --count 10");
                 run("backup zk -o DIR/zk.tgz");
                 let changed = run("export zk").replace("replicas: 3", "replicas: 5");

@@ -40,10 +40,10 @@ async fn a_tls_update_prints_its_steps_and_ends_with_what_is_left_to_do() {
     });
     let updated = world.zk("update zk --tls").await;
     let stderr = &updated.succeeded().stderr;
-    assert_eq!(stderr.matches("restart server ").count(), 9, "{stderr}");
+    assert_eq!(stderr.matches("restart server ").count(), 3, "{stderr}");
     let is_wait = |line: &str| line.starts_with("server ") || line.starts_with("waiting");
     assert!(!stderr.lines().any(is_wait), "{stderr}");
-    assert!(stderr.lines().count() <= 35, "{stderr}");
+    assert!(stderr.lines().count() <= 15, "{stderr}");
     assert!(run_last_hint(&world, stderr).await.contains("secure=true"));
     assert_eq!(
         world.zk("update zk --tls").await.stderr,
@@ -108,6 +108,7 @@ async fn connection_string_advises_only_the_client_that_was_named() {
     }
     world.zk("user create zk app --yes").await.succeeded();
     insta::assert_snapshot!(world.zk("connection-string zk --for java --login app").await.stderr, @"
+    note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     hint: to write the TLS files (or a Secret, with --secret instead of -o): kubectl zk tls client zk app -o /etc/zookeeper/tls -n default
     hint: to print /etc/zookeeper/jaas.conf: kubectl zk connection-string zk --for jaas --login app --show-password -n default
     ");

@@ -18,20 +18,20 @@ fn reading_commands_keep_their_number() {
     });
     let count = Fixture::new("applied").round_trips("apply -f DIR/zk.yaml");
     rows.push(format!("apply of an unchanged file: {count}"));
-    insta::assert_snapshot!(rows.join("\n"), @r"
+    insta::assert_snapshot!(rows.join("\n"), @"
     tls status NAME: 17
     user list NAME: 14
     status NAME: 7
-    check NAME: 18
+    check NAME: 21
     logs NAME: 2
     top NAME: 7
     connection-string NAME --chroot PATH: 1
     exec NAME ruok: 3
-    report NAME -o /dev/null: 38
+    report NAME -o /dev/null: 41
     export NAME: 8
     diff NAME: 8
     monitoring NAME: 3
-    backup diff DIR/zk.tgz NAME: 12
+    backup diff DIR/zk.tgz NAME: 14
     znode ls NAME PATH: 7
     znode tree NAME PATH: 10
     znode get NAME PATH: 6
@@ -42,6 +42,6 @@ fn reading_commands_keep_their_number() {
     znode acl audit NAME PATH: 16
     znode quota get NAME PATH: 15
     version: 1
-    apply of an unchanged file: 15
+    apply of an unchanged file: 17
     ");
 }

@@ -13,7 +13,7 @@ async fn a_dry_run_of_the_client_needs_no_server() {
         .zk("create zk --dry-run=client -o name --with-identity")
         .await;
     let stdout = outcome.succeeded().stdout.clone();
-    insta::assert_snapshot!(without_hash(&stdout), @r"
+    insta::assert_snapshot!(without_hash(&stdout), @"
     configmap/zk
     poddisruptionbudget.policy/zk
     service/zk-peer-1
@@ -25,15 +25,17 @@ async fn a_dry_run_of_the_client_needs_no_server() {
     service/zk-client
     configmap/zk-config-HASH
     secret/zk-identity
+    secret/zk-quorum-ca
+    secret/zk-quorum-tls
     statefulset.apps/zk-server-1
     statefulset.apps/zk-server-2
     statefulset.apps/zk-server-3
     ");
     let yaml = world.zk("create zk --replicas 3 --dry-run -o yaml").await;
-    insta::assert_snapshot!(yaml.succeeded().stderr, @r"
-    hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
+    insta::assert_snapshot!(yaml.succeeded().stderr, @"
+    hint: no NetworkPolicy is printed; to admit only some clients, add --network-policy=isolated if other policies select the pods, and --network-policy=namespace otherwise
     hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0
-    hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
+    hint: the Secrets that the servers need are not printed: --with-identity prints fresh ones, and `kubectl zk create zk` creates them
     ");
     assert_eq!(yaml.stdout.matches("\n---\n").count(), 12);
     assert!(!yaml.stdout.contains("kind: Secret"));
@@ -45,13 +47,13 @@ async fn a_dry_run_of_the_client_needs_no_server() {
 async fn risky_flags_cause_warnings() {
     let world = World::default();
     let line = "create zk --dry-run=client -o name --image bitnami/zookeeper:3.9.3 --jvm-flags=-XX:MaxRAMPercentage=50";
-    insta::assert_snapshot!(world.zk(line).await.succeeded().stderr, @r"
+    insta::assert_snapshot!(world.zk(line).await.succeeded().stderr, @"
     Warning: bitnami/zookeeper:3.9.3 is not configured in the way of the official image, and its servers may not start: use docker.io/library/zookeeper:3.9.7
     Warning: -XX:MaxRAMPercentage=50 has no effect: the servers are started with -Xmx614m; use --heap
     Warning: ZooKeeper 3.9.3 has 13 published vulnerabilities, such as CVE-2026-115448, CVE-2026-100302, CVE-2026-100300, which 3.9.7 fixes
-    hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
+    hint: no NetworkPolicy is printed; to admit only some clients, add --network-policy=isolated if other policies select the pods, and --network-policy=namespace otherwise
     hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0
-    hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
+    hint: the Secrets that the servers need are not printed: --with-identity prints fresh ones, and `kubectl zk create zk` creates them
     ");
 }
 

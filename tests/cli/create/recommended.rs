@@ -195,7 +195,6 @@ async fn monitoring_says_how_to_turn_the_metrics_on() {
     world.zk("update zk --yes --unset config").await.succeeded();
     assert_eq!(exports(&world), (false, false));
     let said = world.zk("monitoring zk").await;
-    said.succeeded();
-    type_hint(&world, &said.stderr, "to turn the metrics on").await;
+    type_hint(&world, &said.failed().stderr, "with a rolling restart").await;
     assert_eq!(exports(&world), (true, true));
 }

@@ -30,7 +30,7 @@ fn number(world: &World, words: &str) -> usize {
 async fn disks_are_taken_back_and_sealed_before_any_server_starts() {
     let world = remains(&[]).await;
     let before = world.api.object("secrets", "zk-identity");
-    insta::assert_snapshot!(world.zk("create zk").await, @r"
+    insta::assert_snapshot!(world.zk("create zk").await, @"
     exit 0
     --- stdout
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
@@ -44,6 +44,7 @@ async fn disks_are_taken_back_and_sealed_before_any_server_starts() {
     --- stderr
     reusing the data on the disks of servers 1, 2 and 3
     ensemble/zk: 16 objects created
+    the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
     assert!(number(&world, "create configmaps/zk-founded") < number(&world, "patch statefulsets"));
     assert_eq!(world.api.object("secrets", "zk-identity"), before);
@@ -52,10 +53,11 @@ async fn disks_are_taken_back_and_sealed_before_any_server_starts() {
 #[tokio::test(start_paused = true)]
 async fn a_majority_of_the_disks_carries_the_rest() {
     let world = remains(&[3]).await;
-    insta::assert_snapshot!(world.zk("create zk").await.succeeded().stderr, @r"
+    insta::assert_snapshot!(world.zk("create zk").await.succeeded().stderr, @"
     reusing the data on the disks of servers 1 and 2
     Warning: the disks of server 3 are gone: their new disks are filled from the other servers
     ensemble/zk: 16 objects created
+    the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
     assert!(number(&world, "create configmaps/zk-founded") < number(&world, "patch statefulsets"));
 }
@@ -123,12 +125,12 @@ async fn data_is_discarded_when_someone_says_yes() {
     --- stderr
     error: cannot ask for confirmation without a terminal; pass --yes to go ahead
     ");
-    insta::assert_snapshot!(world.zk_answering("n", "create zk --discard-data").await.failed(), @r"
+    insta::assert_snapshot!(world.zk_answering("n", "create zk --discard-data").await.failed(), @"
     exit 1
     --- stdout
     --- stderr
-    Permanently delete the data of ensemble zk (persistentvolumeclaim/data-zk-server-2-0, secret/zk-identity) in namespace
-      default, context test? (y/N): error: nothing was changed
+    Permanently delete the data of ensemble zk (persistentvolumeclaim/data-zk-server-2-0, secret/zk-quorum-ca,
+      secret/zk-quorum-tls, secret/zk-identity) in namespace default, context test? (y/N): error: nothing was changed
     ");
     assert_eq!(world.api.applied_changes(), "");
     let old = world.api.object("secrets", "zk-identity");

@@ -28,9 +28,10 @@ async fn with_only_the_identity() -> World {
 async fn a_missing_right_is_named_once() {
     let world = World::default();
     world.api.deny("patch secrets");
-    insta::assert_snapshot!(world.zk("create zk").await.succeeded().stderr, @r"
+    insta::assert_snapshot!(world.zk("create zk").await.succeeded().stderr, @"
     ensemble/zk: 16 objects created
     the second copy of the seal, in Secret zk-identity, is skipped: access was denied (patch secrets)
+    the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
 }
 

@@ -7,7 +7,7 @@ async fn booleans_in_any_case_and_the_keys_of_the_default_release() {
     for flags in [
         "--config reconfigEnabled=TRUE",
         "--config standaloneEnabled=False",
-        "--config sslQuorum=FALSE",
+        "--config syncEnabled=FALSE",
         "--jvm-flags=-Dzookeeper.skipACL=NO",
         "--config fips-mode=FALSE --sasl",
         "--config multiRead.maxOps=5000 --config kerberos.shutdownTimeoutMs=1",

@@ -138,8 +138,7 @@ async fn of_the_plugins_own_pods_the_hint_names_update() {
         .servers
         .change("zk-server-1-0", |server| server.unlisted = &["wchp"]);
     let said = world.zk("exec zk wchp --id 1").await;
-    let cure = "update zk --config 4lw.commands.whitelist=srvr,mntr,ruok,conf,cons,stat,\
-                envi,dirs,wchs,isro,hash,dump,wchp";
+    let cure = "update zk --config 4lw.commands.whitelist=srvr,mntr,ruok,conf,stat,envi,dirs,wchs,isro,wchp";
     assert!(said.stderr.contains(cure), "{said}");
     world.zk(&format!("{cure} --dry-run")).await.succeeded();
 }

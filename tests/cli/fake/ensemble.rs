@@ -420,12 +420,12 @@ impl FakeServers {
             }
             _ => {
                 let (near, far) = tokio::io::duplex(1 << 20);
-                let acceptor = |id| self.0.lock().unwrap().tls.acceptor(id, port);
+                let acceptor = self.0.lock().unwrap().tls.acceptor(pod, port);
                 let resets = |id| self.0.lock().unwrap().tls.resetting.contains(&id);
                 if port == 2182 && id(pod).parse().is_ok_and(resets) {
                     return ready(Ok(Box::new(near)));
                 }
-                match id(pod).parse().ok().and_then(acceptor) {
+                match acceptor {
                     Some(tls) => {
                         tokio::spawn(self.clone().talk_tls(pod.to_owned(), port, tls, far))
                     }

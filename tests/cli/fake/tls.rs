@@ -86,7 +86,13 @@ impl TlsState {
     }
 
     /// Returns `None` unless the port has TLS and a usable certificate.
-    pub(crate) fn acceptor(&self, id: u8, port: u16) -> Option<TlsAcceptor> {
+    pub(crate) fn acceptor(&self, pod: &str, port: u16) -> Option<TlsAcceptor> {
+        let (ensemble, id) = pod.strip_suffix("-0")?.rsplit_once("-server-")?;
+        if ensemble != "zk" {
+            let secret = self.secrets.get(&format!("{ensemble}-quorum-tls"))?;
+            return (port == 2888).then(|| self.with_secret(secret, None, port))?;
+        }
+        let id: u8 = id.parse().ok()?;
         let quorum = self.quorum_stages.get(&id).filter(|it| *it != "off")?;
         let stale = self.stale.as_ref().filter(|it| it.0 == id);
         let secrets = stale.map_or(&self.secrets, |it| &it.1);
@@ -96,6 +102,20 @@ impl TlsState {
             3888 => "zk-quorum-tls",
             _ => return None,
         })?;
+        let external = self.external.get(&id).filter(|_| port == 2182);
+        self.with_secret(
+            secret,
+            external.and_then(|it| secrets.get(it.as_ref()?)),
+            port,
+        )
+    }
+
+    pub(crate) fn with_secret(
+        &self,
+        secret: &Value,
+        external: Option<&Value>,
+        port: u16,
+    ) -> Option<TlsAcceptor> {
         let certificates = |secret, key| {
             CertificateDer::pem_slice_iter(decoded(secret, key).as_bytes())
                 .flatten()
@@ -124,8 +144,7 @@ impl TlsState {
                 .with_single_cert(certificates(secret, "tls.crt"), key)
                 .ok()
         };
-        let external = self.external.get(&id).filter(|_| port == 2182);
-        let external = external.and_then(|it| load(secrets.get(it.as_ref()?)?));
+        let external = external.and_then(load);
         Some(Arc::new(external.or_else(|| load(secret))?).into())
     }
 }

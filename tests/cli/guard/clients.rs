@@ -37,7 +37,7 @@ async fn a_connection_limit_must_admit_the_connected_clients() {
 
 #[tokio::test(start_paused = true)]
 async fn a_network_policy_must_admit_the_connected_clients() {
-    let world = created("").await;
+    let world = created("--network-policy=open").await;
     run_client_in(&world, "search");
     for source in ["shop", "app=web", "10.98.0.0/16"] {
         let line = format!("update zk --yes --allow-from {source}");
@@ -106,28 +106,6 @@ async fn an_update_does_not_recreate_a_policy_that_would_deny_a_client() {
         .zk("update zk --cpu 1 --allow-from search")
         .await
         .succeeded();
-}
-
-#[tokio::test(start_paused = true)]
-async fn a_digest_login_is_required_only_of_clients_that_have_one() {
-    let world = created("").await;
-    let line = "update zk --dry-run --config enforce.auth.enabled=true --config enforce.auth.schemes=digest";
-    for others in ["", ",sasl"] {
-        assert_refused(&world, &format!("{line}{others}"), "has no digest login").await;
-    }
-    world.zk(&format!("{line},ip")).await.succeeded();
-    let log = ["0x100000c59a30000", "0x300000c59ab0000"].map(|session| {
-        format!("2026-11-23T04:20:00Z Session {session}: auth success for scheme digest and\n")
-    });
-    world.api.store(|it| it.log = log.concat().leak());
-    world.zk(&line.replace("--dry-run", "")).await.succeeded();
-    // A further scheme cuts nobody off, whatever remains of the log.
-    world.api.store(|it| it.log = "");
-    world
-        .zk(&format!("{line},sasl").replace("--dry-run", ""))
-        .await
-        .succeeded();
-    assert_refused(&world, &format!("{line},x509"), "has no digest login").await;
 }
 
 /// Gives each server 25 more sessions from each of these addresses.

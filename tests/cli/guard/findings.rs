@@ -52,7 +52,7 @@ async fn no_verb_locks_out_a_user_whose_secret_is_missing() {
         assert_refused(&world, line, LOCKS_OUT).await;
     }
     for line in [
-        "update zk --service-type NodePort",
+        "update zk --service-type NodePort --network-policy=open",
         "update zk --memory 600Mi --force",
         "update zk --sasl=false",
         "scale zk --replicas 1",
@@ -275,7 +275,11 @@ async fn an_update_that_wrote_nothing_suggests_no_undo() {
         .api
         .store(|it| it.controllers.set_outcome("zk-server-2", full));
     run_commands(&world, &["delete pod zk-server-2-0"]);
-    let said = refusal(&world, "update zk --service-type NodePort").await;
+    let said = refusal(
+        &world,
+        "update zk --service-type NodePort --network-policy=open",
+    )
+    .await;
     assert!(
         said.contains("damaged") && !said.contains("--undo"),
         "{said}"

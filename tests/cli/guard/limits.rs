@@ -197,7 +197,7 @@ async fn an_adoption_needs_a_heap_for_the_data_and_the_settings_of_an_agent() {
 
 #[tokio::test(start_paused = true)]
 async fn a_lower_heap_must_hold_the_metrics() {
-    let world = created("").await;
+    let world = created("--metrics").await;
     // Without the AdminServer, the metrics come from `mntr`.
     world.servers.change("zk-server-1-0", |it| it.admin = false);
     let lines: Vec<String> = (0..4000)

@@ -29,10 +29,9 @@ fn of_create() {
           --storage <SIZE>                  Size of each server's disk [default: 8Gi]
           --cpu <CPU>                       CPU request of each server, or 0 for none [default: 250m]
           --memory <SIZE>                   Memory request and limit of each server [default: 1Gi]
-          --tls[=<MODE>]                    Encrypt and authenticate the quorum ports, and serve clients
-                                            over TLS: both (the default without a value) also serves
-                                            plaintext clients, and only does not [default: off]
-                                            [possible values: both, only, off]
+          --tls[=<MODE>]                    Serve clients over TLS: both (the default without a value)
+                                            also serves plaintext clients, and only does not [default:
+                                            off] [possible values: both, only, off]
           --dry-run[=<none|client|server>]  Only show what would be created: client (the default without
                                             a value) prints it, server validates it on the API server.
                                             With --from, both check the backup and print the steps
@@ -66,22 +65,23 @@ fn of_create() {
           --load-balancer-source-range <CIDR>
               Source range that may connect to the load balancer (can be repeated)
           --network-policy[=<MODE>]
-              Admit only members to the peer and election ports. open allows all other ports, isolated
-              leaves them to the namespace's policies, auto chooses between the two, and true allows
-              only the client and metrics ports [default: auto] [possible values: auto, open, isolated,
-              true, false]
+              Who may connect; only members reach the peer and election ports. namespace admits the
+              clients of this namespace, open admits all, isolated leaves them to other policies, auto
+              chooses, and true admits all but only to the client and metrics ports [default: auto]
+              [possible values: auto, namespace, open, isolated, true, false]
           --allow-from <SOURCE>
               Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace,
               NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)
           --node-port <NAME=PORT>
               Fixed node port for the port client or client-tls (can be repeated)
           --external-traffic-policy <POLICY>
-              Cluster, or Local to keep external clients' addresses [default: Cluster]
+              Cluster, or Local to keep external clients' addresses [default: Local if address ranges
+              are named, or else Cluster]
           --ip-family-policy <POLICY>
               SingleStack, PreferDualStack or RequireDualStack, for the client Service
           --metrics[=<BOOL>]
-              Serve Prometheus metrics; without them, the servers are faster [default: true] [possible
-              values: true, false]
+              Serve Prometheus metrics, which slows writes down [default: false] [possible values: true,
+              false]
 
     Pod options:
           --run-as-user <UID|none>      User and group that own the data, or none to let the cluster

@@ -78,7 +78,7 @@ async fn a_later_limit_blocks_restarts_but_no_way_out() {
         refuses(&world, line, TOO_LARGE).await;
     }
     world
-        .zk("update zk --service-type NodePort")
+        .zk("update zk --service-type NodePort --network-policy=open")
         .await
         .succeeded();
     world.zk("update zk --memory 1Gi").await.succeeded();

@@ -7,6 +7,7 @@ use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::without_hash;
 use crate::rolling::ensemble;
+use crate::security::created;
 
 #[tokio::test(start_paused = true)]
 async fn nothing() {
@@ -218,12 +219,14 @@ async fn previews_an_update() {
 /// Fields are compared regardless of their manager.
 #[tokio::test(start_paused = true)]
 async fn a_field_conflict_does_not_prevent_a_diff() {
-    let world = ensemble(3, 0).await;
+    let world = created("--network-policy=open").await;
     let owned = ApiFault::FieldConflict("kubectl-edit", ".spec.type");
     world
         .api
         .fault(Trigger::Always("patch services/zk-client"), owned);
-    let outcome = world.zk("diff zk --service-type NodePort").await;
+    let outcome = world
+        .zk("diff zk --service-type NodePort --network-policy=open")
+        .await;
     insta::assert_snapshot!(outcome.failed().stdout, @r"
     intent
       serviceType: ClusterIP -> NodePort

@@ -34,7 +34,7 @@ const UPDATE: Case = Case {
 
 /// Changes that need no restart.
 const STILL: Case = Case {
-    line: "update zk --storage 9Gi --service-type NodePort -q",
+    line: "update zk --storage 9Gi --service-type NodePort --network-policy=open -q",
     prepare: |_| (),
 };
 

@@ -151,7 +151,10 @@ async fn every_verb_notices_a_deleted_secret() {
             refuses(&world, &format!("{line} {flag}"), MISSING).await;
         }
     }
-    for flags in ["--service-type NodePort", "--unset pod-template"] {
+    for flags in [
+        "--service-type NodePort --network-policy=open",
+        "--unset pod-template",
+    ] {
         world.zk(&format!("update zk {flags}")).await.succeeded();
     }
 }

@@ -157,7 +157,7 @@ async fn data_that_is_only_in_the_pods() {
     ");
     insta::assert_snapshot!(world.zk("update zk --storage 9Gi").await.stderr, @"error: --storage sets the size of a disk, but this ensemble keeps its data in its pods");
     world
-        .zk("update zk --service-type NodePort")
+        .zk("update zk --service-type NodePort --network-policy=open")
         .await
         .succeeded();
 }

@@ -130,7 +130,7 @@ async fn downgrades_and_unsafe_releases_cause_warnings() {
     exit 0
     --- stdout
     save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.3
-    apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 1 statefulset
+    apply 1 poddisruptionbudget, 1 networkpolicy, 7 services, 1 configmap, 1 statefulset
     restart server 2
     apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
     restart server 3
@@ -165,13 +165,12 @@ async fn after_two_failures() {
 #[tokio::test(start_paused = true)]
 async fn risky_settings_warn_only_when_they_change() {
     let world = ensemble(3, 0).await;
-    let flags = "--service-type NodePort --config my.own=1";
+    let flags = "--service-type NodePort --network-policy=open --config my.own=1";
     let outcome = updated(&world, flags).await;
-    insta::assert_snapshot!(said(&outcome), @r"
-    Warning: a NodePort Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --require-auth or a firewall
+    insta::assert_snapshot!(said(&outcome), @"
     Warning: ZooKeeper 3.9 documents no setting my.own: it will be set as the system property zookeeper.my.own
-    (1 of 6) save the settings: config[my.own]: <none> -> (left out), serviceType: ClusterIP -> NodePort
-    (2 of 6) apply service/zk-client, configmap/zk-config-HASH, statefulset.apps/zk-server-2
+    (1 of 6) save the settings: config[my.own]: <none> -> (left out), networkPolicy: namespace -> open, serviceType: ClusterIP -> NodePort
+    (2 of 6) apply 1 networkpolicy, 1 service, 1 configmap, 1 statefulset
     (3 of 6) restart server 2
     (4 of 6) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-3
     (5 of 6) restart server 3

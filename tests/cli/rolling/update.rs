@@ -54,7 +54,7 @@ async fn image() {
     patch persistentvolumeclaims/data-zk-server-2-0 fieldManager=kubectl-zk
     patch persistentvolumeclaims/data-zk-server-3-0 fieldManager=kubectl-zk
     create configmaps/zk-image-trial fieldManager=kubectl-zk
-    create pods/zk-image-trial-33 fieldManager=kubectl-zk
+    create pods/zk-image-trial-35 fieldManager=kubectl-zk
     delete configmaps/zk-image-trial uid=configmaps/zk-image-trial#1
     patch configmaps/zk fieldManager=kubectl-zk
     patch configmaps/zk fieldManager=kubectl-zk
@@ -114,7 +114,7 @@ async fn dry_run() {
     assert!(world.api.was_dry());
     for flags in [
         "--memory 2Gi --config tickTime=3000",
-        "--service-type NodePort --storage 9Gi",
+        "--service-type NodePort --network-policy=open --storage 9Gi",
         "--network-policy --pod-label team=a",
         "--network-policy=false --pod-label team- --config tickTime-",
         "--undo",

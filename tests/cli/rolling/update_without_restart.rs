@@ -15,7 +15,7 @@ async fn service_and_policy_changes_restart_no_server() {
     let there = "--service-annotation a/b=c --network-policy --service-type LoadBalancer --load-balancer-source-range 10.0.0.0/8";
     let there = updated(&world, there).await;
     insta::assert_snapshot!(said(&there), @r#"
-    (1 of 2) save the settings: loadBalancerSourceRanges: <none> -> ["10.0.0.0/8"], networkPolicy: open -> true, serviceAnnotations.a/b: <none> -> c, serviceType: ClusterIP -> LoadBalancer
+    (1 of 2) save the settings: externalTrafficPolicy: <none> -> Local, loadBalancerSourceRanges: <none> -> ["10.0.0.0/8"], networkPolicy: namespace -> true, serviceAnnotations.a/b: <none> -> c, serviceType: ClusterIP -> LoadBalancer
     (2 of 2) apply networkpolicy.networking.k8s.io/zk, service/zk-client
     ensemble/zk updated
     "#);
@@ -23,7 +23,7 @@ async fn service_and_policy_changes_restart_no_server() {
     let back = updated(&world, back).await;
     insta::assert_snapshot!(said(&back), @r#"
     Warning: client 10.99.0.1 may use an external address that the client Service would close to it
-    (1 of 2) save the settings: loadBalancerSourceRanges: ["10.0.0.0/8"] -> <none>, networkPolicy: true -> false, serviceAnnotations.a/b: c -> <none>, serviceType: LoadBalancer -> ClusterIP
+    (1 of 2) save the settings: externalTrafficPolicy: Local -> <none>, loadBalancerSourceRanges: ["10.0.0.0/8"] -> <none>, networkPolicy: true -> false, serviceAnnotations.a/b: c -> <none>, serviceType: LoadBalancer -> ClusterIP
     (2 of 2) apply networkpolicy.networking.k8s.io/zk, service/zk-client
     ensemble/zk updated
     "#);

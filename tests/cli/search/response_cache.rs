@@ -138,22 +138,12 @@ fn slim(resource: &str, mut item: Value) -> Value {
     match resource {
         _ if is_old(&item) => {}
         "pods" => {
-            let container = &item["spec"]["containers"][0];
-            let data = |list: &Value| -> Vec<Value> {
-                let all = list.as_array().into_iter().flatten();
-                all.filter(|it| it["name"] == "data").cloned().collect()
-            };
-            let container = json!({
-                "name": container["name"],
-                "image": container["image"],
-                "volumeMounts": data(&container["volumeMounts"]),
-            });
-            let (node, volumes) = (&item["spec"]["nodeName"], data(&item["spec"]["volumes"]));
+            let container = slim_container(&item["spec"]["containers"][0]);
+            let (node, volumes) = (
+                &item["spec"]["nodeName"],
+                named(&item["spec"]["volumes"], &["data"]),
+            );
             item["spec"] = json!({"nodeName": node, "containers": [container], "volumes": volumes});
-        }
-        "statefulsets" => {
-            item["spec"]["template"]["spec"] = Value::Null;
-            item["spec"]["volumeClaimTemplates"] = Value::Null;
         }
         "configmaps" => {
             if let Some(data) = item["data"].as_object_mut() {
@@ -163,6 +153,22 @@ fn slim(resource: &str, mut item: Value) -> Value {
         _ => {}
     }
     item
+}
+
+fn slim_container(container: &Value) -> Value {
+    json!({
+        "name": container["name"],
+        "image": container["image"],
+        "env": named(&container["env"], &["ZK_ENSEMBLE_NAME", "ZK_QUORUM_TLS"]),
+        "volumeMounts": named(&container["volumeMounts"], &["data"]),
+    })
+}
+
+fn named(list: &Value, names: &[&str]) -> Vec<Value> {
+    let all = list.as_array().into_iter().flatten();
+    all.filter(|it| names.iter().any(|name| it["name"] == *name))
+        .cloned()
+        .collect()
 }
 
 thread_local! {

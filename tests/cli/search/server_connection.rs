@@ -19,9 +19,11 @@ use crate::fake::closed_port::ClosedPort;
 use crate::fake::leader_sync;
 use crate::fake::request::Request;
 use crate::fake::session;
+use crate::fake::tls::TlsState;
 use crate::search::data;
 use crate::search::helper_connection::Transfer;
 use crate::search::model_sync::HELPER;
+use crate::search::model_sync::one;
 use crate::search::request_gate::Pass;
 use crate::search::request_gate::Waiting;
 use crate::search::response_cache::said;
@@ -97,8 +99,17 @@ impl ModelDialer {
         let (server, mut tree) = (world.disks.server(pod).unwrap(), world.tree.clone());
         tree.copied
             .push(data::last_write_znode(world.disks.acknowledged));
-        let (near, mut far) = tokio::io::duplex(1 << 16);
-        tokio::spawn(async move { leader_sync::serve(&mut far, &server, &tree).await });
+        let (near, far) = tokio::io::duplex(1 << 16);
+        let secret = one(&world.store, "secrets", "zk-quorum-tls");
+        let acceptor = secret.and_then(|it| TlsState::default().with_secret(it, None, 2888));
+        tokio::spawn(async move {
+            if let Ok(mut secured) = acceptor?.accept(far).await {
+                let (mut plain, mut far) = tokio::io::duplex(1 << 16);
+                tokio::spawn(async move { leader_sync::serve(&mut far, &server, &tree).await });
+                let _ = tokio::io::copy_bidirectional(&mut secured, &mut plain).await;
+            }
+            Some(())
+        });
         Box::new(near)
     }
 

@@ -41,8 +41,11 @@ pub(crate) fn faults(world: &World, verbs: [&str; 2], ended: &[Option<Ended>; 2]
     let ids = world.tree.nodes["/app"].acl.iter().map(|it| it.id.clone());
     let admitted: Vec<_> = ids.filter(|it| it != "app:revoked").map(Some).collect();
     let identity = one(&world.store, "secrets", "zk-identity");
-    let is_listed = identity
-        .is_some_and(|it| it["metadata"]["annotations"]["kubectl-zk/secrets"] == "zk-user-app");
+    let is_listed = identity.is_some_and(|it| {
+        it["metadata"]["annotations"]["kubectl-zk/secrets"]
+            .to_string()
+            .contains("zk-user-app")
+    });
     let succeeded = |verb| {
         (0..2)
             .any(|at| verbs[at] == verb && ended[at].as_ref().is_some_and(|it| it.code == Some(0)))

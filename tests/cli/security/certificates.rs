@@ -4,6 +4,7 @@ use jiff::Timestamp;
 use kubectl_zk::testing::Exit;
 
 use crate::security::created;
+use crate::security::created_unprotected;
 use crate::security::findings;
 use crate::security::refusal;
 use crate::security::restarts;
@@ -116,7 +117,7 @@ async fn update_and_scale_first_replace_a_missing_certificate() {
 
 #[tokio::test(start_paused = true)]
 async fn certificates_are_dated_by_the_api_servers_clock() {
-    let world = created("").await;
+    let world = created_unprotected("").await;
     world.api.set_clock_ahead(-26);
     for line in ["update zk --tls", "tls rotate zk"] {
         world.zk(line).await.succeeded();

@@ -85,29 +85,19 @@ async fn tls_modes() {
         ""
     );
     insta::assert_snapshot!(difference("", "--tls").await, @"
-    + command [bash,/zk/start,bash,/zk/secure]
-    - command [bash,/zk/start]
-    + env {name:ZK_TEST_SECRETS,value:true}
+    - env {name:ZK_QUORUM_TLS,value:required}
     + env {name:ZK_TLS,value:both}
     - policy [{port:2181,protocol:TCP},{port:15008,protocol:TCP}]
     + policy [{port:2181,protocol:TCP},{port:2182,protocol:TCP},{port:15008,protocol:TCP}]
     + policy [{port:2181,protocol:TCP},{port:2182,protocol:TCP},{port:2888,protocol:TCP},{port:3888,protocol:TCP},{port:15008,protocol:TCP}]
     - policy [{port:2181,protocol:TCP},{port:2888,protocol:TCP},{port:3888,protocol:TCP},{port:15008,protocol:TCP}]
     + ports {containerPort:2182,name:client-tls,protocol:TCP}
-    + script secure
     + service zk-client 2182
     + service zk-peer-1 2182
-    + volume {emptyDir:{medium:Memory},name:kubectl-zk-stores}
     + volume {name:kubectl-zk-client,secret:{secretName:zk-client-tls}}
-    + volume {name:kubectl-zk-quorum,secret:{secretName:zk-quorum-tls}}
     + volumeMounts {mountPath:/kubectl-zk/client,name:kubectl-zk-client,readOnly:true}
-    + volumeMounts {mountPath:/kubectl-zk/quorum,name:kubectl-zk-quorum,readOnly:true}
-    + volumeMounts {mountPath:/kubectl-zk/stores,name:kubectl-zk-stores}
     + zoo.cfg client.certReload=true
     + zoo.cfg client.portUnification=true
-    + zoo.cfg leader.closeSocketAsync=true
-    + zoo.cfg learner.closeSocketAsync=true
-    + zoo.cfg portUnification=false
     + zoo.cfg secureClientPort=2182
     + zoo.cfg serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
     + zoo.cfg ssl.ciphersuites=TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256
@@ -116,19 +106,8 @@ async fn tls_modes() {
     + zoo.cfg ssl.keyStore.location=/kubectl-zk/stores/client.pem
     + zoo.cfg ssl.keyStore.type=PEM
     + zoo.cfg ssl.protocol=TLSv1.3
-    + zoo.cfg ssl.quorum.ciphersuites=TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256
-    + zoo.cfg ssl.quorum.clientAuth=need
-    + zoo.cfg ssl.quorum.enabledProtocols=TLSv1.3,TLSv1.2
-    + zoo.cfg ssl.quorum.hostnameVerification=false
-    + zoo.cfg ssl.quorum.keyStore.location=/kubectl-zk/stores/quorum.pem
-    + zoo.cfg ssl.quorum.keyStore.type=PEM
-    + zoo.cfg ssl.quorum.protocol=TLSv1.3
-    + zoo.cfg ssl.quorum.trustStore.location=/kubectl-zk/stores/quorum-ca.pem
-    + zoo.cfg ssl.quorum.trustStore.type=PEM
     + zoo.cfg ssl.trustStore.location=/kubectl-zk/stores/client-ca.pem
     + zoo.cfg ssl.trustStore.type=PEM
-    + zoo.cfg sslQuorum=true
-    + zoo.cfg sslQuorumReloadCertFiles=true
     ");
     insta::assert_snapshot!(difference("--tls=both", "--tls=only").await, @"
     - env {name:ZK_TLS,value:both}
@@ -158,15 +137,9 @@ async fn tls_modes() {
 #[tokio::test]
 async fn required_sasl() {
     insta::assert_snapshot!(difference("", "--require-auth sasl").await, @"
-    + command [bash,/zk/start,bash,/zk/secure]
-    - command [bash,/zk/start]
     + env {name:ZK_REQUIRE_AUTH,value:sasl}
     + env {name:ZK_SASL_USERS,value:kubectl-zk=1}
-    + env {name:ZK_TEST_SECRETS,value:true}
-    + script secure
-    + volume {emptyDir:{medium:Memory},name:kubectl-zk-stores}
     + volume {name:kubectl-zk-users,projected:{sources:[{secret:{items:[{key:password,path:kubectl-zk}],name:zk-user-kubectl-zk,optional:true}}]}}
-    + volumeMounts {mountPath:/kubectl-zk/stores,name:kubectl-zk-stores}
     + volumeMounts {mountPath:/kubectl-zk/users,name:kubectl-zk-users,readOnly:true}
     + zoo.cfg authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
     + zoo.cfg enforce.auth.enabled=true
@@ -183,11 +156,10 @@ async fn a_client_dry_run_prints_secrets_only_on_request() {
     );
     let without = world.zk(line).await;
     assert!(!without.succeeded().stdout.contains("kind: Secret"));
-    insta::assert_snapshot!(without.stderr, @r"
-    hint: no NetworkPolicy is printed; to close the quorum ports, add --network-policy=isolated if other policies select the pods, and --network-policy=open otherwise
+    insta::assert_snapshot!(without.stderr, @"
+    hint: no NetworkPolicy is printed; to admit only some clients, add --network-policy=isolated if other policies select the pods, and --network-policy=namespace otherwise
     hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0
-    hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one
-    hint: the same goes for the Secrets with certificates and SASL passwords
+    hint: the Secrets that the servers need are not printed: --with-identity prints fresh ones, and `kubectl zk create zk` creates them
     ");
     let with = world
         .zk(&format!("{line} --with-identity -n team -o name"))

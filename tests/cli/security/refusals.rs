@@ -6,6 +6,7 @@ use rcgen::KeyPair;
 
 use crate::fake::World;
 use crate::security::created;
+use crate::security::created_unprotected;
 use crate::security::put_secret;
 use crate::security::refusal;
 use crate::security::secrets;
@@ -76,10 +77,10 @@ async fn invalid_flags() {
     error: --sasl would replace the JAAS file that -Djava.security.auth.login.config names
     hint: leave out --sasl to keep your file, or remove that flag from --jvm-flags
     $ create zk --tls --config ssl.quorum.clientAuth=none (exit 2)
-    error: the security flags need ssl.quorum.clientAuth=need, but it is set to another value
+    error: the servers' TLS and logins need ssl.quorum.clientAuth=need, but it is set to another value
     hint: remove it from --config and --jvm-flags; with update, add --config ssl.quorum.clientAuth-
     $ create zk --tls --jvm-flags=-Dzookeeper.ssl.quorum.clientAuth=none (exit 2)
-    error: the security flags need ssl.quorum.clientAuth=need, but it is set to another value
+    error: the servers' TLS and logins need ssl.quorum.clientAuth=need, but it is set to another value
     hint: remove it from --config and --jvm-flags; with update, add --config ssl.quorum.clientAuth-
     $ create zk --config sessionRequireClientSASLAuth=true (exit 2)
     error: sessionRequireClientSASLAuth=true cannot be set: the plugin could not log in to the servers; use --require-auth sasl
@@ -113,7 +114,6 @@ async fn commands_that_do_not_fit_the_ensemble() {
         (
             "",
             &[
-                "tls rotate zk",
                 "tls client zk app --secret",
                 "user passwd zk app",
                 "user delete zk app --yes",
@@ -129,12 +129,9 @@ async fn commands_that_do_not_fit_the_ensemble() {
         }
     }
     insta::assert_snapshot!(said, @"
-    $ tls rotate zk (exit 1)
-    error: ensemble zk has no TLS
-    hint: to turn it on: kubectl zk update zk --tls -n default
     $ tls client zk app --secret (exit 1)
-    error: ensemble zk has no TLS
-    hint: to turn it on: kubectl zk update zk --tls -n default
+    error: ensemble zk has no TLS for clients
+    hint: to serve clients over TLS: kubectl zk update zk --tls -n default
     $ user passwd zk app (exit 1)
     error: ensemble zk has no user app
     hint: kubectl zk user list zk -n default
@@ -251,7 +248,11 @@ async fn a_usable_external_secret_is_mounted_and_never_changed() {
 
 #[tokio::test(start_paused = true)]
 async fn an_unrelated_secret_is_never_overwritten() {
-    let (empty, plain, secure) = (World::default(), created("").await, created("--tls").await);
+    let (empty, plain, secure) = (
+        World::default(),
+        created_unprotected("").await,
+        created("--tls").await,
+    );
     for (world, name, line) in [
         (&empty, "zk-client-tls", "create zk --tls"),
         (&plain, "zk-quorum-ca", "update zk --tls"),

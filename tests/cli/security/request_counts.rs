@@ -22,14 +22,14 @@ async fn round_trips(world: &World, prefix: &'static str) -> u64 {
 }
 
 #[tokio::test(start_paused = true)]
-async fn tls_adds_four_secrets_but_no_round_trip_to_status() {
+async fn tls_adds_two_secrets_but_no_round_trip_to_status() {
     let (plain, secure) = (created("").await, created("--tls=only").await);
     assert_eq!(
         round_trips(&secure, "").await,
         round_trips(&plain, "").await
     );
     let log = secure.api.log();
-    assert_eq!(secure.api.count(), plain.api.count() + 4, "{log}");
+    assert_eq!(secure.api.count(), plain.api.count() + 2, "{log}");
 }
 
 #[tokio::test(start_paused = true)]

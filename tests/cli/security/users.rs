@@ -150,7 +150,7 @@ async fn a_client_with_a_certificate_keeps_its_znodes_with_sasl() {
             .contains("ACL entries of a certificate"),
         "{updated}"
     );
-    for changed in ["3 of 4 ACLs changed", "0 of 4 ACLs changed"] {
+    for changed in ["4 of 5 ACLs changed", "0 of 5 ACLs changed"] {
         let outcome = world.zk("user create zk app --path /app").await;
         assert!(outcome.succeeded().stderr.contains(changed), "{outcome}");
     }

@@ -69,9 +69,10 @@ async fn only_a_rising_mismatch_count_is_critical() {
         ((7, 2), "degraded", 3),
     ] {
         let world = with(1, |it| it.mismatches = mismatches).await;
-        let status = world.zk("status zk").await;
+        let opened = || world.servers.query_count("zk-server-1-0 session");
+        let (before, status) = (opened(), world.zk("status zk").await);
         assert!(status.stdout.starts_with(verdict), "{status}");
-        assert_eq!(world.servers.query_count("zk-server-1-0 session"), sessions);
+        assert_eq!(opened() - before, sessions);
     }
 }
 

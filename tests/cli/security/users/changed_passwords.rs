@@ -70,7 +70,9 @@ async fn an_outdated_or_missing_record_alone_raises_no_alarm() {
     let world = with_app("").await;
     replace_secret(&world);
     // A restore and an earlier release change ACLs without the record.
-    protect(&world, "/app", &current_entry(&world));
+    for path in ["/app", "/app/kubectl-zk-placeholder"] {
+        protect(&world, path, &current_entry(&world));
+    }
     assert_eq!(findings(&world, "status zk").await, [""; 0]);
     remove_record(&world);
     assert_eq!(findings(&world, "status zk").await, [""; 0]);
