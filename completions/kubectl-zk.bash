@@ -496,7 +496,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --network-policy)
-                    COMPREPLY=($(compgen -W "auto open isolated true false" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "auto namespace open isolated true false" -- "${cur}"))
                     return 0
                     ;;
                 --allow-from)
@@ -1684,7 +1684,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --network-policy)
-                    COMPREPLY=($(compgen -W "auto open isolated true false" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "auto namespace open isolated true false" -- "${cur}"))
                     return 0
                     ;;
                 --allow-from)
@@ -1990,7 +1990,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --network-policy)
-                    COMPREPLY=($(compgen -W "auto open isolated true false" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "auto namespace open isolated true false" -- "${cur}"))
                     return 0
                     ;;
                 --allow-from)
@@ -3234,7 +3234,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --network-policy)
-                    COMPREPLY=($(compgen -W "auto open isolated true false" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "auto namespace open isolated true false" -- "${cur}"))
                     return 0
                     ;;
                 --allow-from)
@@ -3669,7 +3669,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --network-policy)
-                    COMPREPLY=($(compgen -W "auto open isolated true false" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "auto namespace open isolated true false" -- "${cur}"))
                     return 0
                     ;;
                 --allow-from)
@@ -6336,7 +6336,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --network-policy)
-                    COMPREPLY=($(compgen -W "auto open isolated true false" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "auto namespace open isolated true false" -- "${cur}"))
                     return 0
                     ;;
                 --allow-from)

@@ -117,7 +117,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-lab
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports [default: auto]' -r -f -a "auto\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports [default: auto]' -r -f -a "auto\t''
+namespace\t''
 open\t''
 isolated\t''
 true\t''
@@ -125,13 +126,13 @@ false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l log-level -d 'Log level of the servers: error, warn, info or debug [default: info]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Cluster]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Local if address ranges are named, or else Cluster]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster [default: true]' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l metrics -d 'Serve Prometheus metrics, which slows writes down [default: false]' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods [default: true]' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
@@ -304,7 +305,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-labe
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports' -r -f -a "auto\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
 open\t''
 isolated\t''
 true\t''
@@ -314,11 +316,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l log-leve
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
@@ -433,7 +435,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __f
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -f -a "du" -d 'Show the largest subtrees, values and child lists'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -f -a "watch" -d 'Print a line for each change, until interrupted'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -f -a "acl" -d 'Show, replace and audit ACLs'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -f -a "quota" -d 'Show, set and remove quotas'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -f -a "quota" -d 'Show quotas, and set or remove them as the superuser'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -f -a "history" -d 'List the logged changes in a subtree, to undo a deletion'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -581,7 +583,7 @@ sasl\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l id -d 'Connect to this server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s f -l filename -d 'Read the data from this file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l ttl -d 'Let ZooKeeper delete the znode once it is childless and unchanged for this long' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l acl -d 'ACL of the new znodes [default: world:anyone:cdrwa]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l acl -d 'ACL of the new znodes [default: the parent\'s, or world:anyone:cdrwa below the root]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s o -l output -d 'Output format: json, yaml, name, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l dry-run -d 'Only show what would change' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
@@ -1408,7 +1410,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-lab
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports' -r -f -a "auto\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
 open\t''
 isolated\t''
 true\t''
@@ -1418,11 +1421,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l log-lev
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
@@ -1534,7 +1537,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-label
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports' -r -f -a "auto\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
 open\t''
 isolated\t''
 true\t''
@@ -1544,11 +1548,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l log-level
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
@@ -1780,7 +1784,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-labe
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports' -r -f -a "auto\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
 open\t''
 isolated\t''
 true\t''
@@ -1790,11 +1795,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l log-leve
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
@@ -1884,7 +1889,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-labe
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l network-policy -d 'Admit only members to the peer and election ports. open allows all other ports, isolated leaves them to the namespace\'s policies, auto chooses between the two, and true allows only the client and metrics ports' -r -f -a "auto\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
 open\t''
 isolated\t''
 true\t''
@@ -1894,11 +1900,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l log-leve
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l metrics -d 'Serve Prometheus metrics; without them, the servers are faster' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls -d 'Encrypt and authenticate the quorum ports, and serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls-secret -d 'TLS Secret with the certificate for the client port, such as one of cert-manager' -r
