@@ -11,7 +11,14 @@ use crate::harness::testbed;
 #[live_test(tier = soak, area = create, minutes = 6)]
 fn core_verbs_tls_backup_and_restore() {
     let namespace = Namespace::new("family");
-    let zk = namespace.create("zk", &["--replicas=1", "--service-type=NodePort"]);
+    let zk = namespace.create(
+        "zk",
+        &[
+            "--replicas=1",
+            "--service-type=NodePort",
+            "--network-policy=open",
+        ],
+    );
     let plugin = |line: &str| namespace.zk(&line.split(' ').collect::<Vec<_>>()).ok();
     assert_eq!(zk.address(1).contains(':'), testbed::is_ipv6());
     let writing = zk.start_writing(&["--pause", "100"]);

@@ -68,6 +68,7 @@ fn the_log_level_the_service_fields_and_zookeepers_scripts_work() {
             "--replicas=1",
             "--log-level=warn",
             "--service-type=NodePort",
+            "--network-policy=open",
             "--node-port=client=30018",
             "--external-traffic-policy=Local",
             "--ip-family-policy=PreferDualStack",

@@ -25,6 +25,7 @@ mod backup_schedule;
 mod breaking;
 mod chaos;
 mod client_libraries;
+mod closed_by_default;
 mod company_clusters;
 mod completion;
 mod concurrent_changes;

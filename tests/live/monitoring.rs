@@ -16,7 +16,7 @@ use crate::monitoring::queries::await_first_row;
 #[live_test(tier = gate, area = monitoring, minutes = 2)]
 fn queries_have_data_and_outages_fire() {
     let namespace = Namespace::new("monitoring");
-    let zk = namespace.create("zk", &[]);
+    let zk = namespace.create("zk", &["--metrics"]);
     let prometheus = Prometheus::start(&zk, Timing::Shortened);
     await_data_for_every_query(&prometheus, &zk);
     await_first_row(&prometheus, &zk, ["1", "1", "3", "1"]);

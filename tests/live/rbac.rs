@@ -174,6 +174,7 @@ fn of_the_verbs_that_look() {
     tried("exec").works(&[&["exec", "zk", "ruok"]]);
     of_one_ensemble(&namespace);
     tried("top").lacks("list pods", &["top", "zk"]);
+    tried("update").works(&[&["update", "zk", "--metrics", "--yes"]]);
     tried("monitoring").lacks("get configmaps", &["monitoring", "zk"]);
     tried("monitoring").works(&[&["monitoring", "zk"]]);
     let as_superuser = ["znode", "ls", "zk", "--superuser"];

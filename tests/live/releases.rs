@@ -5,6 +5,7 @@ mod applied;
 mod interrupted;
 mod recorded;
 mod secured;
+mod upgrade;
 
 use serde_json::Value;
 use serde_json::json;
@@ -27,13 +28,16 @@ const SEAL: &str = "This ensemble has had a quorum. Never delete this: without i
 #[live_test(tier = full, area = releases, minutes = 3)]
 fn of_b31775b() {
     let namespace = Namespace::new("release");
-    run_verbs(&made(&namespace, OF_B31775B), &["service-links"]);
+    run_verbs(
+        &made(&namespace, OF_B31775B),
+        &["service-links", "missing-protection"],
+    );
 }
 
 #[live_test(tier = gate, area = releases, minutes = 3)]
 fn of_2efd1db() {
     let namespace = Namespace::new("release-2efd1db");
-    run_verbs(&made(&namespace, OF_2EFD1DB), &[]);
+    run_verbs(&made(&namespace, OF_2EFD1DB), &["missing-protection"]);
 }
 
 /// `expected` has the findings that the release's objects cause until they are updated.

@@ -26,7 +26,7 @@ fn from_off_to_both() {
         zk: &zk,
         kills: Kills::Never,
     };
-    commands.complete("update zk --tls=both", 3);
+    commands.complete("update zk --tls=both", 1);
     writers.await_writes();
     let files = client_files(&zk);
     writers.move_to(&plaintext.replace(":2181", ":2182"), Some(files.path()));
@@ -78,7 +78,7 @@ fn there_and_back(flags: &[&str], kills: Kills) {
     let secure = plaintext.replace(":2181", ":2182");
     let commands = Commands { zk: &zk, kills };
 
-    commands.complete("update zk --tls=both", 3);
+    commands.complete("update zk --tls=both", 1);
     writers.await_writes();
     let address = namespace.field("pod", "clients", ".status.podIP");
     let reason = format!("clients ({address}) uses the plaintext port");
@@ -104,7 +104,7 @@ fn there_and_back(flags: &[&str], kills: Kills) {
     writers.await_writes();
     commands.assert_refused("update zk --tls=off", "uses the TLS port");
     writers.move_to(&plaintext, None);
-    commands.complete("update zk --tls=off", 3);
+    commands.complete("update zk --tls=off", 1);
     assert_eq!(open_ports(&zk), ["2181"; 3]);
     writers.stop_and_verify(&zk);
     zk.await_no_findings();

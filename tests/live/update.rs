@@ -108,7 +108,7 @@ fn what_restarts_nobody(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
     let before = zk.uids();
     zk.roll_as_planned(
-        "update --service-type NodePort --service-annotation a/b=c --network-policy",
+        "update --service-type NodePort --service-annotation a/b=c --network-policy=open",
     );
     zk.roll_as_planned("update --storage 2Gi");
     for id in 1..=3 {

@@ -3,16 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
-
 use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
-use crate::harness::previous_plugin;
-use crate::harness::subprocess::Running;
-use crate::harness::subprocess::await_until;
-use crate::harness::subprocess::killed_after;
-use crate::harness::subprocess::run;
-use crate::harness::testbed;
 use crate::update::a_class_whose_disks_do_not_grow_and_objects_of_others;
 
 #[live_test(tier = full, area = rolling, minutes = 4)]
@@ -53,43 +45,6 @@ fn an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses(
     heals(&zk, &zk.uids());
     writers.lap("undone");
     writers.stop("updates that stop");
-}
-
-/// A rollback of the chart runs the earlier plugin on whatever this one has left.
-#[live_test(tier = soak, area = rolling, minutes = 15)]
-fn the_previous_release_finishes_or_undoes_a_half_updated_ensemble() {
-    let plugin = previous_plugin::path();
-    let namespace = Namespace::new("update-previous");
-    let zk = namespace.create("zk", &[]);
-    let writers = zk.start_writers(1..=3);
-    let previous = |line| {
-        let mut command = testbed::user(plugin, testbed::kubeconfig());
-        command
-            .args(zk.rolling_args(line))
-            .args(["-n", &namespace.name]);
-        run(killed_after("540", &command), None).ok();
-        zk.await_no_findings();
-    };
-    let whole = zk.uids();
-    stops(&zk, &whole, "update --jvm-flags -Xnonsense", "-Xnonsense");
-    previous("update --undo");
-    assert_eq!(count_replaced(&whole, &zk.uids()), 1);
-
-    let whole = zk.uids();
-    let update = zk.rolling_args("update --config maxClientCnxns=90");
-    let update = Running::start(namespace.zk_command(testbed::kubeconfig(), &update));
-    await_until("only the first server has the new template", || {
-        let progress = ".metadata.annotations.kubectl-zk/updating";
-        let progress: Value =
-            serde_json::from_str(&namespace.field("configmap", "zk", progress)).unwrap_or_default();
-        progress["pending"]
-            .as_array()
-            .is_some_and(|it| it.len() == 2)
-    });
-    update.stop();
-    previous("update");
-    assert_eq!(count_replaced(&whole, &zk.uids()), 3);
-    writers.stop("with the previous release");
 }
 
 /// One server is down, the others have their old pods, and `status` says how to go back.

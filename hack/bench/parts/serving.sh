@@ -103,6 +103,6 @@ measure_serving() {
     quietly kube delete secret plain-tls --ignore-not-found
 }
 
-part_serving() { measure_serving off true; }
-part_serving_no_metrics() { measure_serving off false; }
+part_serving() { measure_serving off false; }
+part_serving_metrics() { measure_serving off true; }
 part_serving_tls() { measure_serving only true; }

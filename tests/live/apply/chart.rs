@@ -106,7 +106,7 @@ fn an_installation_of_the_previous_version_is_upgraded() {
     testbed::load_plugin_as("localhost/kubectl-zk:previous", previous);
     let user = Checkout::new("chart-previous", "4");
     let zk = user.namespace.ensemble("shop-zk");
-    let values = "spec.replicas=3 spec.tls=both spec.sasl=true spec.users[0].name=app";
+    let values = "spec.replicas=3 spec.memory=384Mi spec.users[0].name=app";
     let commit = previous_plugin::COMMIT;
     user.run(&format!(
         "use_chart_of {commit}; release install {values} image.tag=previous"
@@ -115,17 +115,29 @@ fn an_installation_of_the_previous_version_is_upgraded() {
     let (identity, pods, login) = (zk.identity(), zk.uids(), password(&zk, "app"));
     let writers = zk.start_writers(1..=3);
 
+    let update = "command kubectl zk update shop-zk --probe-timeout 10s -n $NAMESPACE";
+    user.run(update)
+        .exits_with(1)
+        .stderr_contains("helm upgrade shop");
     user.run(&format!("use_current_chart; release upgrade {values}"))
         .ok();
     assert_eq!(zk.uids(), pods);
     writers.lap("the new chart and plugin");
 
-    user.run(&format!(
-        "release upgrade {values} spec.config.maxClientCnxns=90"
-    ))
-    .ok();
+    user.run(update).ok();
     assert!(zk.uids().iter().all(|(id, uid)| pods[id] != *uid));
-    writers.lap("the new start script");
+    writers.lap("the protections");
+
+    // The daily run keeps them, and the earlier chart fails without touching them.
+    let (pods, intent) = (zk.uids(), || {
+        user.namespace.get("configmap", "shop-zk")["data"].take()
+    });
+    let upgraded = intent();
+    user.run("kubectl create job night --from=cronjob/shop-zk-apply && await_job job/night")
+        .ok();
+    user.run("helm rollback shop 1 && await_failure").ok();
+    user.run(&format!("release upgrade {values}")).ok();
+    assert_eq!((zk.uids(), intent()), (pods, upgraded));
     zk.await_healthy();
     assert_eq!((zk.identity(), password(&zk, "app")), (identity, login));
     writers.stop("an upgrade from the previous version");

@@ -74,8 +74,8 @@ fn restarts_scales_and_loses_its_leader() {
 }
 
 #[live_test(tier = soak, area = load, minutes = 12)]
-fn the_warning_cures_an_ensemble_of_the_previous_release() {
-    let mut create = testbed::user(previous_plugin::path(), testbed::kubeconfig());
+fn the_warning_cures_an_ensemble_of_a5971786() {
+    let mut create = testbed::user(&previous_plugin::build("a5971786"), testbed::kubeconfig());
     let namespace = Namespace::exclusive("millions-previous");
     create.args(create_line().split(' ').skip(2));
     create.args(["-n", &namespace.name]);

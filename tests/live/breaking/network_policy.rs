@@ -1,33 +1,54 @@
 //! The ensemble's NetworkPolicy under enforcement, which changes the firewall of every node.
 
 use serde_json::json;
+use std::path::Path;
 
 use crate::create_failures::run_hint;
 use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_until;
+use crate::harness::subprocess::run;
 use crate::harness::testbed;
 
 /// The AdminServer stands for a sidecar: nothing declares its port.
 const UNDECLARED_PORT: &str = "--config=admin.serverAddress=0.0.0.0";
 
 #[live_test(tier = gate, area = tls, minutes = 2)]
-fn only_the_quorum_ports_are_closed() {
+fn only_the_own_namespace_reaches_the_client_port() {
     let namespace = Namespace::exclusive("policy");
     let _firewall = testbed::firewall();
-    let zk = namespace.create("zk", &["--replicas=1", UNDECLARED_PORT]);
+    let zk = namespace.create("zk", &["--replicas=1", "--metrics", UNDECLARED_PORT]);
     let image = namespace.field("pod", &zk.pod(1), ".spec.containers[0].image");
     for pod in ["kafka", "other"] {
         start_client(&namespace, pod, &image);
     }
-    let written = zk.write(20);
+    let stranger = namespace.beside("policy-stranger");
+    start_client(&stranger, "stranger", &image);
+    await_ports_from(&stranger, &zk, "stranger", "7000 8080");
     await_open_ports(&zk, "other", "2181 7000 8080");
 
-    // The closed ports do listen, and `check` says how to close them again.
+    // The closed ports do listen.
     zk.roll("update --network-policy=false").ok();
     await_open_ports(&zk, "other", "2181 2888 3888 7000 8080");
-    fix(&zk, "open-quorum-ports");
-    await_open_ports(&zk, "other", "2181 7000 8080");
+    await_ports_from(&stranger, &zk, "stranger", "2181 2888 3888 7000 8080");
+    let written = zk.write(20);
+
+    // The balancer's source range gets in, although the policy admits no node.
+    zk.roll("update --network-policy=namespace --service-type=LoadBalancer --load-balancer-source-range=10.99.0.128/25").ok();
+    await_ports_from(&stranger, &zk, "stranger", "7000 8080");
+    let external = namespace
+        .zk(&["connection-string", "zk", "--external", "--wait"])
+        .ok();
+    let script = format!(
+        "exec 3<>/dev/tcp/{} && printf ruok >&3 && cat <&3",
+        external.trim().replace(':', "/")
+    );
+    await_until("the external client gets in", || {
+        let mut outside = testbed::on_host("outside", Path::new("timeout"));
+        outside.args(["5", "bash", "-c", &script]);
+        run(outside, None).stdout == "imok"
+    });
+    zk.roll("update --unset=service-type --unset=load-balancer-source-range --unset=external-traffic-policy").ok();
 
     zk.roll(&format!("update --allow-from {}:app=kafka", namespace.name))
         .ok();
@@ -58,6 +79,9 @@ fn only_the_quorum_ports_are_closed() {
         .ok();
     fix(&zk, "policy-mode");
     await_open_ports(&zk, "other", "2181 7000 8080");
+    await_ports_from(&stranger, &zk, "stranger", "7000 8080");
+    zk.roll("update --network-policy=open").ok();
+    await_ports_from(&stranger, &zk, "stranger", "2181 7000 8080");
     zk.verify_at(3, &written);
 }
 
@@ -78,9 +102,14 @@ fn start_client(namespace: &Namespace, name: &str, image: &str) {
         .ok();
 }
 
-/// Waits until `pod` can connect to exactly these ports of the leader.
 #[track_caller]
 fn await_open_ports(zk: &Ensemble<'_>, pod: &str, expected: &str) {
+    await_ports_from(zk.namespace, zk, pod, expected);
+}
+
+/// Waits until `pod` can connect to exactly these ports of the leader.
+#[track_caller]
+fn await_ports_from(namespace: &Namespace, zk: &Ensemble<'_>, pod: &str, expected: &str) {
     let address = zk
         .namespace
         .field("pod", &zk.pod(zk.leader()), ".status.podIP");
@@ -88,8 +117,7 @@ fn await_open_ports(zk: &Ensemble<'_>, pod: &str, expected: &str) {
         "for port in 2181 2888 3888 7000 8080; do if timeout 3 bash -c \": </dev/tcp/{address}/$port\"; then echo $port; fi; done"
     );
     await_until(&format!("{pod} reaches only [{expected}]"), || {
-        let open = zk
-            .namespace
+        let open = namespace
             .kubectl(&["exec", pod, "--", "bash", "-c", &script])
             .ok();
         open.split_whitespace().eq(expected.split_whitespace())

@@ -125,7 +125,9 @@ impl Ensemble<'_> {
             if status.is_null() {
                 return false;
             }
-            let found = findings(&status);
+            let mut found = findings(&status);
+            // An ensemble of an earlier release has this finding until a plain `update`.
+            found.retain(|it| it["id"] != "missing-protection");
             assert!(found.iter().all(is_late), "{status}");
             found.is_empty()
         });

@@ -32,7 +32,7 @@ fn faults_fire_and_planned_changes_do_not() {
 }
 
 fn changes_and_outages(namespace: &Namespace) {
-    let zk = namespace.create("zk", &[]);
+    let zk = namespace.create("zk", &["--metrics"]);
     let prometheus = Prometheus::start(&zk, Timing::Printed);
     await_data_for_every_query(&prometheus, &zk);
     for (line, servers, in_sync, may_fail) in [
@@ -67,6 +67,7 @@ fn limits_of_one_server(namespace: &Namespace) {
     let zk = namespace.create(
         "zk",
         &[
+            "--metrics",
             OLD_IMAGE,
             "--replicas=1",
             "--tls",
@@ -124,7 +125,7 @@ fn limits_of_one_server(namespace: &Namespace) {
 
 /// With two voters, each restart of one makes the other take part in an election.
 fn restarts_and_deletion(namespace: &Namespace) {
-    let zk = namespace.create("zk", &[OLD_IMAGE, "--replicas=2"]);
+    let zk = namespace.create("zk", &[OLD_IMAGE, "--metrics", "--replicas=2"]);
     let prometheus = Prometheus::start(&zk, Timing::Printed);
     prometheus.await_values("count(quorum_size)", &["2"]);
     let restarts = r#"changes(process_start_time_seconds{server="1"}[1h]) and quorum_size"#;

@@ -17,6 +17,7 @@ fn growing_metrics_and_a_small_disk() {
     let zk = namespace.create(
         "zk",
         &[
+            "--metrics",
             "--replicas=1",
             "--storage-class=expandable",
             // The snapshots alone must fill the disk, because a new server's write rate sizes none.
@@ -80,7 +81,10 @@ fn growing_metrics_and_a_small_disk() {
 #[live_test(tier = full, area = monitoring, minutes = 2)]
 fn a_full_quota_is_reported() {
     let namespace = Namespace::new("quota");
-    let zk = namespace.create("zk", &["--replicas=1", "--config=enforceQuota=true"]);
+    let zk = namespace.create(
+        "zk",
+        &["--metrics", "--replicas=1", "--config=enforceQuota=true"],
+    );
     let znode = |line: &str| {
         namespace.zk(&["znode"]
             .into_iter()

@@ -22,7 +22,7 @@ impl Drop for Definitions<'_> {
 #[live_test(tier = full, area = monitoring, minutes = 1)]
 fn objects_are_valid_and_the_missing_label_is_named() {
     let namespace = Namespace::exclusive("operator");
-    namespace.create("zk", &["--replicas=1", "--tls", "--no-wait"]);
+    namespace.create("zk", &["--replicas=1", "--tls", "--metrics", "--no-wait"]);
     let monitoring = |flags: &[&str]| namespace.zk(&[&["monitoring", "zk"], flags].concat());
     monitoring(&[]).stderr_contains("this cluster has no Prometheus resource");
 

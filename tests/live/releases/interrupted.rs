@@ -1,4 +1,4 @@
-//! Finishes and undoes the update that a5971786 left after its first server, beside a held change.
+//! Finishes and undoes the update that a release left after its first server, beside a held change.
 
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_until;
@@ -9,17 +9,22 @@ use crate::security::fixture::plugin;
 
 #[live_test(tier = full, area = releases, minutes = 4)]
 fn finishes_the_update_of_a5971786() {
-    resume("release-finish", "update zk", "448Mi");
+    resume("a5971786", "release-finish", "update zk", "448Mi");
 }
 
 #[live_test(tier = full, area = releases, minutes = 3)]
 fn undoes_the_update_of_a5971786() {
-    resume("release-undo", "update zk --undo", "384Mi");
+    resume("a5971786", "release-undo", "update zk --undo", "384Mi");
 }
 
-fn resume(namespace: &str, command: &str, memory: &str) {
+#[live_test(tier = full, area = releases, minutes = 4)]
+fn finishes_the_update_of_7c0efa9b() {
+    resume("7c0efa9b", "release-7c0efa9b", "update zk", "448Mi");
+}
+
+fn resume(release: &str, namespace: &str, command: &str, memory: &str) {
     let namespace = Namespace::new(namespace);
-    let zk = replay(&namespace, "a5971786");
+    let zk = replay(&namespace, release);
     let pods_with = |memory: &str| {
         let limits = "-o=jsonpath={.items[*].spec.containers[0].resources.limits.memory}";
         namespace
@@ -40,7 +45,7 @@ fn resume(namespace: &str, command: &str, memory: &str) {
 
     let night = plugin(
         &zk,
-        "apply -f tests/releases/a5971786/ensemble.yaml --scheduled",
+        &format!("apply -f tests/releases/{release}/ensemble.yaml --scheduled"),
     );
     assert!(night.stderr.contains("maxClientCnxns"), "{}", night.stderr);
     let running = plugin(&zk, "exec zk conf").ok();

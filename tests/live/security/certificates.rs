@@ -41,7 +41,8 @@ fn protect_the_ports_and_are_healed_by_the_printed_commands() {
 }
 
 fn load_balancer_gets_into_the_certificate(zk: &Ensemble<'_>, files: &Path) {
-    zk.roll("update --service-type LoadBalancer").ok();
+    zk.roll("update --service-type LoadBalancer --network-policy=open")
+        .ok();
     let address = await_some("the load balancer has an address", || {
         let service = zk.namespace.get("service", "zk-client");
         service["status"]["loadBalancer"]["ingress"][0]["ip"]
