@@ -28,7 +28,11 @@ pub(crate) async fn with_policy_mode(
     detection: PolicyDetection,
 ) -> Result<Ensemble, Error> {
     warn_of_address_ranges(context, &ensemble).await;
-    let alone = mode_without_others(&ensemble);
+    let alone = match ensemble.network_policy_mode {
+        Some(PolicyMode::Namespace | PolicyMode::Isolated) => PolicyMode::Namespace,
+        Some(PolicyMode::Open) => PolicyMode::Open,
+        None => ensemble.default_policy_mode(),
+    };
     match detection {
         PolicyDetection::None => Ok(ensemble),
         PolicyDetection::Optional => Box::pin(with_default_policy(context, ensemble, alone)).await,
@@ -37,17 +41,6 @@ pub(crate) async fn with_policy_mode(
             warn(context, &ensemble, &ingress).await;
             Ok(with_mode(ensemble, &ingress, alone))
         }
-    }
-}
-
-/// Returns the mode for pods that no other policy selects.
-fn mode_without_others(ensemble: &Ensemble) -> PolicyMode {
-    // An external Service without sources was allowed only because the policy was stated.
-    let is_public = ensemble.is_external() && !ensemble.names_clients();
-    if is_public || ensemble.network_policy_mode == Some(PolicyMode::Open) {
-        PolicyMode::Open
-    } else {
-        PolicyMode::Namespace
     }
 }
 
@@ -78,13 +71,12 @@ pub(crate) async fn with_updated_policy_mode(
         )));
     }
     warn(context, &desired, &ingress).await;
-    // An earlier ensemble keeps its clients.
-    let alone =
-        if desired.is_protected() || desired.network_policy_mode == Some(PolicyMode::Namespace) {
-            mode_without_others(&desired)
-        } else {
-            PolicyMode::Open
-        };
+    // The detection cuts off no client that is admitted now.
+    let alone = match desired.network_policy_mode {
+        Some(PolicyMode::Namespace) => PolicyMode::Namespace,
+        Some(PolicyMode::Isolated) if desired.is_protected() => PolicyMode::Namespace,
+        _ => PolicyMode::Open,
+    };
     Ok(with_mode(desired, &ingress, alone))
 }
 

@@ -21,6 +21,16 @@ impl Ensemble {
         !self.allow_from.is_empty() || !self.service.source_ranges.is_empty()
     }
 
+    /// Returns the mode for pods that no other policy selects. An external Service without sources was
+    /// allowed only because the policy was stated.
+    pub(crate) fn default_policy_mode(&self) -> PolicyMode {
+        if self.is_external() && !self.names_clients() {
+            PolicyMode::Open
+        } else {
+            PolicyMode::Namespace
+        }
+    }
+
     pub(crate) fn names_address_ranges(&self) -> bool {
         let is_range = |it: &ClientSource| matches!(it, ClientSource::Cidr(_));
         self.allow_from.iter().any(is_range) || !self.service.source_ranges.is_empty()
@@ -44,8 +54,9 @@ impl Ensemble {
             return None;
         }
         // The policy of an earlier ensemble stays as it is.
-        let is_isolated = mode == Some(PolicyMode::Isolated) && self.is_protected();
-        if mode == Some(PolicyMode::Namespace) || is_isolated && self.keeps_client_addresses() {
+        if mode == Some(PolicyMode::Namespace)
+            || self.is_protected() && self.keeps_client_addresses()
+        {
             clients.extend(
                 self.service
                     .source_ranges

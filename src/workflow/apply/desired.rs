@@ -15,6 +15,7 @@ use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
@@ -164,7 +165,15 @@ async fn choose_missing(
     }
     if omitted.policy != PolicyDetection::None && defaults.policy.is_none() {
         // The present mode tells whether clients depend on the ensemble's own policy.
-        draft.network_policy_mode = current.network_policy_mode;
+        draft.network_policy_mode = match current.network_policy_mode {
+            // A field that was removed from the file returns to the default.
+            None | Some(PolicyMode::Open)
+                if current.is_protected() && omitted.policy == PolicyDetection::Optional =>
+            {
+                Some(draft.default_policy_mode())
+            }
+            present => present,
+        };
         let detected = with_updated_policy_mode(context, draft, PolicyDetection::Required).await?;
         defaults.policy = Some(Policy::of(&detected));
     }

@@ -9,6 +9,7 @@ use crate::closed_by_default::assert_says;
 use crate::closed_by_default::object;
 use crate::fake::World;
 use crate::security::created;
+use crate::security::created_unprotected;
 use crate::security::refusal;
 
 /// Returns the peers that reach this port, apart from members and a mesh's probes. Null is everyone.
@@ -114,4 +115,30 @@ async fn an_existing_external_service_needs_no_sources_and_can_be_closed() {
         .zk("update zk --service-type ClusterIP")
         .await
         .succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn detecting_the_mode_again_neither_widens_nor_narrows() {
+    for (flags, peer) in [
+        (
+            "--service-type NodePort --network-policy=namespace",
+            own_namespace(),
+        ),
+        ("--network-policy=false", Value::Null),
+    ] {
+        let world = created(flags).await;
+        world
+            .zk("update zk --network-policy=auto")
+            .await
+            .succeeded();
+        assert_eq!(admitted(&world, 2181), [peer], "{flags}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_policy_of_an_earlier_load_balancer_gets_no_source_ranges() {
+    let flags =
+        "--service-type LoadBalancer --load-balancer-source-range 10.0.0.0/8 --allow-from apps";
+    let world = created_unprotected(flags).await;
+    assert_eq!(admitted(&world, 2181), [namespace("apps")]);
 }
