@@ -66,12 +66,12 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
     let first = require_managed(context, &args.name, "update").await?;
     let mut desired = desired_ensemble(context, &args, &first).await?;
     let is_changed = first.ensemble() != Some(&desired);
-    let is_due = !desired.is_protected() && is_upgrade(&args, &first);
-    let upgrades = is_due && first.serving().count() == first.members.len();
+    let is_due = !desired.is_protected() && has_only_a_name(&args);
+    let upgrades = is_due && is_at_rest(&first);
     if upgrades {
         desired = protect(desired)?;
     } else if is_due {
-        context.ui.warning("the ensemble gets the protections of a new one only while all of its servers serve; run this command again then");
+        context.ui.warning("the ensemble gets the protections of a new one only while all of its servers serve and no change is unfinished; run this command again then");
     }
     if first.ensemble().is_some_and(|it| it.image != desired.image) {
         check_release(&desired.image)?;
@@ -122,19 +122,22 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
     })
 }
 
-/// Whether the command has only a name, and nothing to continue or to cure. The three rolling
-/// restarts of an upgrade must not delay anything else.
-fn is_upgrade(args: &UpdateArgs, seen: &Observed) -> bool {
-    let is_plain = args.change == UpdateFlags::default()
+fn has_only_a_name(args: &UpdateArgs) -> bool {
+    args.change == UpdateFlags::default()
         && args.unset.is_empty()
         && args.disks.storage_class.is_none()
-        && !(args.undo || args.force_conflicts || args.disks.replace_disks);
-    is_plain
-        && !seen.updating
+        && !(args.undo || args.force_conflicts || args.disks.replace_disks)
+}
+
+/// Whether there is nothing to continue or to cure. The three rolling restarts of an upgrade must not
+/// delay anything else.
+fn is_at_rest(seen: &Observed) -> bool {
+    !seen.updating
         && seen
             .change
             .as_ref()
             .is_none_or(|it| it.aim.verb == Operation::Update)
+        && seen.serving().count() == seen.members.len()
 }
 
 /// Warns about new settings that are valid but unwise.

@@ -114,12 +114,9 @@ impl Cluster {
         })
     }
 
-    /// Returns the format of settings that the image of the existing schedule knows. Without a
-    /// record, the user's choice of the image is trusted.
+    /// Returns the format of settings that the image of the existing schedule knows.
     pub(crate) async fn schedule_format(&self, name: &EnsembleName) -> Option<u32> {
-        let map = self.schedule_config_map(&self.namespace, name).await;
-        let record = map.as_ref().and_then(ScheduleRecord::read);
-        record.map_or(Some(store::FORMAT), |it| it.format)
+        ScheduleRecord::read(&self.schedule_config_map(&self.namespace, name).await?)?.format
     }
 
     /// Adds whether the jobs of a schedule may read their Secrets, if they need any.

@@ -56,7 +56,8 @@ fn applies(key: &str, ensemble: &Ensemble) -> bool {
         }
         _ => true,
     };
-    suits && ensemble.property(key).is_none()
+    // `zoo.cfg` always has a whitelist, which overrides a system property.
+    suits && (key == protection::WHITELIST || ensemble.property(key).is_none())
 }
 
 impl Ensemble {

@@ -78,12 +78,14 @@ pub(super) async fn run(
             }
             let mut schedule = complete.to_schedule(name, &context.cluster.namespace, image.name());
             // Naming the same image again does not make its plugin newer.
-            if flags.dry_run == DryRun::None
-                && context
-                    .cluster
-                    .schedule_image(name)
-                    .await
-                    .is_ok_and(|it| it.as_deref() == Some(image.name()))
+            if matches!(image, JobImage::Kept(_))
+                || flags.dry_run != DryRun::Client
+                    && Some(image.name()) != RELEASE_IMAGE
+                    && context
+                        .cluster
+                        .schedule_image(name)
+                        .await
+                        .is_ok_and(|it| it.as_deref() == Some(image.name()))
             {
                 schedule.format = context.cluster.schedule_format(name).await;
             }

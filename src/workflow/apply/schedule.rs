@@ -252,7 +252,9 @@ async fn write(
     let (flags, image) = resolve(arguments, job.as_ref())?;
     let mut schedule = flags.to_schedule(name, &cluster.namespace, &image);
 
-    if job.as_ref().and_then(declared_image).as_ref() == Some(&image) {
+    if job.as_ref().and_then(declared_image).as_ref() == Some(&image)
+        && Some(image.as_str()) != RELEASE_IMAGE
+    {
         schedule.format = cluster.schedule_format(name).await;
     }
     let registered = cluster

@@ -51,9 +51,9 @@ pub(super) async fn check(
         return Ok(());
     };
     let hint = match access.command(name) {
-        Some(command) => {
-            context.in_namespace(&command.purpose("first give them an image of this version"))
-        }
+        Some(command) => context.in_namespace(
+            &command.purpose("first give them an image of this version, with another tag"),
+        ),
         None => "first run `backup --schedule` again, with an image of this version".to_owned(),
     };
     Err(refusal(&access.problem().unwrap_or_default()).hint(hint))

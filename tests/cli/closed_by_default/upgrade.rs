@@ -12,6 +12,7 @@ use crate::compatibility::recorded::replayed;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::security::created;
 use crate::security::findings;
 use crate::security::refusal;
 
@@ -145,4 +146,20 @@ async fn a_whitelist_of_the_user_that_shows_sessions_is_still_reported() {
     assert_says(&world.zk("status zk").await, cure);
     world.zk(cure).await.succeeded();
     assert!(!lacks_protection(&world).await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_update_that_finishes_another_says_that_the_upgrade_is_left() {
+    let world = replayed("7c0efa9b");
+    assert_says(
+        world.zk("update zk").await.succeeded(),
+        "run this command again then",
+    );
+    assert!(lacks_protection(&world).await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_whitelist_among_the_jvm_flags_opens_no_word() {
+    let world = created("--jvm-flags=-Dzookeeper.4lw.commands.whitelist=srvr,mntr,ruok,conf").await;
+    assert!(!zoo_cfg(&world).contains("dump"));
 }
