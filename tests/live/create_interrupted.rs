@@ -64,10 +64,10 @@ fn is_whole(zk: &Ensemble<'_>) -> Written {
     assert_eq!(status["findings"], serde_json::json!([]));
     let objects = zk.namespace.objects();
     assert!(objects.contains(&"configmap/zk-founded".to_owned()));
-    // Pods and their disks, two Services each and one for clients, StatefulSets, four ConfigMaps, Secret, budget, policy.
+    // Pods and their disks, two Services each and one for clients, StatefulSets, four ConfigMaps, three Secrets, budget, policy.
     assert_eq!(
         objects.len(),
-        3 * 2 + 3 * 2 + 1 + 3 + 4 + 1 + 1 + 1,
+        3 * 2 + 3 * 2 + 1 + 3 + 4 + 3 + 1 + 1,
         "{objects:?}"
     );
     let (identity, written) = (zk.identity(), zk.write(50));

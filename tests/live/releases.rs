@@ -61,7 +61,9 @@ fn run_verbs(zk: &Ensemble<'_>, expected: &[&str]) {
     let infos = infos(zk).into_iter();
     let infos: Vec<String> = infos.filter(|id| id != "digest-mismatch").collect();
     assert_eq!(infos, expected);
-    zk.roll_as_planned("update");
+    // No plan knows who leads after the first of the upgrade's rolling restarts.
+    zk.roll("update").ok();
+    assert!(!self::infos(zk).contains(&"missing-protection".to_owned()));
     writers.lap("update to the current objects");
     zk.assert_members(3, 0);
     let links = "{.items[*].spec.enableServiceLinks}";

@@ -81,7 +81,7 @@ fn open(namespace: &Namespace) -> (Ensemble<'_>, Credentials) {
     let (_, finding) = report.split_once("Velero would copy").expect(&report);
     let fix = &finding[finding.find("kubectl zk adopt").expect(&report)..];
     run_hint(&format!("{} --yes", fix.lines().next().unwrap()));
-    assert_eq!(infos(&zk), ["missing-protection", "inherited-names"]);
+    assert_eq!(infos(&zk), ["inherited-names", "missing-protection"]);
     clients.assert_served(&zk);
     (zk, clients)
 }

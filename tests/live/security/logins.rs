@@ -20,7 +20,7 @@ fn digest_sasl_and_the_superuser() {
     let namespace = Namespace::new("logins");
     // From 3.9.6, servers refuse DIGEST-MD5 by default.
     let zk = &namespace.create("zk", &["--replicas=1", "--image=zookeeper:3.9.7"]);
-    quorum_ports::admit_plaintext(zk);
+    quorum_ports::refuse_plaintext(zk);
     digest_user(zk);
     sasl_users(zk);
     require_sasl(zk);

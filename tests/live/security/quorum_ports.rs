@@ -32,10 +32,10 @@ fn identity(zk: &Ensemble<'_>, secret: &str) -> NamedTempFile {
     file
 }
 
-/// Without TLS, the greetings that are refused below get an answer.
 #[track_caller]
-pub(super) fn admit_plaintext(zk: &Ensemble<'_>) {
-    assert_eq!(greet(zk, "plain", None), ANSWERED);
+pub(super) fn refuse_plaintext(zk: &Ensemble<'_>) {
+    assert_eq!(greet(zk, "plain", None), "refused refused\n");
+    admit_the_quorum_certificate(zk);
 }
 
 #[track_caller]

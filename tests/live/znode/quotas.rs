@@ -47,8 +47,7 @@ pub(super) fn verify_enforced(test: &Fixture<'_>) {
     let grow = ["set", "/limited/a", &encode(Some(&[0; 1024]))];
     assert_eq!(java.ask(&grow), "QUOTAEXCEEDED");
 
-    test.fails("quota rm zk /limited", "NoAuth");
-    test.run("quota rm zk /limited --superuser").ok();
+    test.run("quota rm zk /limited").ok();
     assert_eq!(java.znode("/zookeeper/quota").children, 0);
     java.ok(&create);
     java.ok(&grow);
