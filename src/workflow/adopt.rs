@@ -41,6 +41,7 @@ use crate::ensemble::adoption::Method;
 use crate::ensemble::adoption::Phase;
 use crate::ensemble::adoption::observed::AdoptionState;
 use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -129,11 +130,17 @@ pub(crate) async fn run(
     if logins.is_some() && !options.observe_only {
         confirm(context, options, &ensemble)?;
     }
+    let steps: RefCell<Vec<AdoptStep>> = RefCell::default();
+    let done = format!("{outcome} {}", options.source);
+    if healing.is_none() && is_enabling_tls(context, &ensemble).await? {
+        let result = Box::pin(conclude(context, options, &ensemble, &steps)).await;
+        report(context, options, name, steps.take(), result.map(|()| done))?;
+        return Box::pin(print_result(context, options, &ensemble)).await;
+    }
     let lease = match &existing {
         Some(_) => take_over(context, options, name).await?,
         None => reserve(context, options, &ensemble).await?,
     };
-    let steps: RefCell<Vec<AdoptStep>> = RefCell::default();
     let work = async {
         if let Some(healing) = &healing {
             Box::pin(healing.apply(context, options, &lease)).await?;
@@ -158,13 +165,7 @@ pub(crate) async fn run(
         Err(error) => Err(Box::pin(after_failure(context, options, name, &lease, error)).await),
     };
     lease.abandon().await;
-    report(
-        context,
-        options,
-        name,
-        steps.take(),
-        result.map(|()| format!("{outcome} {}", options.source)),
-    )?;
+    report(context, options, name, steps.take(), result.map(|()| done))?;
     Box::pin(print_result(context, options, &ensemble)).await
 }
 
@@ -502,7 +503,7 @@ async fn save_settings(
     Ok(())
 }
 
-/// Marks the disks, lets other verbs in, and turns TLS on. Fails while an operator could return.
+/// Marks the disks, lets other verbs in, and concludes the adoption.
 async fn take_ownership(
     context: &Context<'_>,
     options: &AdoptOptions,
@@ -511,7 +512,7 @@ async fn take_ownership(
     steps: &RefCell<Vec<AdoptStep>>,
 ) -> Result<(), Error> {
     quorum_wait::seal(context, seen).await?;
-    let (name, id) = (&seen.name, lease.id());
+    let id = lease.id();
     let Some(ensemble) = seen.ensemble() else {
         return Ok(());
     };
@@ -522,7 +523,32 @@ async fn take_ownership(
             .await?;
     }
     lease.release().await?;
+    Box::pin(conclude(context, options, ensemble, steps)).await
+}
+
+/// Whether the last step was interrupted. It holds the lease of an update, which only an update can take over.
+async fn is_enabling_tls(context: &Context<'_>, ensemble: &Ensemble) -> Result<bool, Error> {
     let adoption = ensemble.adoption_record();
+    if adoption.phase != Phase::Done {
+        return Ok(false);
+    }
+    let (seen, _) = require_intent(context, &ensemble.name, "change").await?;
+    let before = seen.intent_before_update();
+    Ok(seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.verb == Operation::Update)
+        && before.is_none_or(|it| it.security.stage() != adoption.tls_goal()))
+}
+
+/// Turns TLS on. Fails while an operator could return.
+async fn conclude(
+    context: &Context<'_>,
+    options: &AdoptOptions,
+    ensemble: &Ensemble,
+    steps: &RefCell<Vec<AdoptStep>>,
+) -> Result<(), Error> {
+    let (name, adoption) = (&ensemble.name, ensemble.adoption_record());
     let (seen, mut desired) = require_intent(context, name, "update").await?;
     desired.security = desired.security.at_goal();
     if seen.updating && desired.security.stage() == adoption.tls_goal() {

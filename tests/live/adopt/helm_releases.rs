@@ -168,9 +168,9 @@ fn client_and_quorum_sasl() {
         client().sasl("zookeeperUser", "wrong").get("/private"),
         AUTH_FAILED
     );
-    assert_eq!(
-        namespace.zk(&["diff", "zk", "--tls=both"]).ok(),
-        "",
-        "TLS is not on"
+    let pod = namespace.get("pod", "zk-server-1-0").to_string();
+    assert!(
+        pod.contains("zk-quorum-tls") && !pod.contains("zk-client-tls"),
+        "{pod}"
     );
 }
