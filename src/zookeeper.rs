@@ -26,6 +26,7 @@ pub(crate) mod quota;
 pub(crate) mod sequence_gaps;
 pub(crate) mod session;
 pub(crate) mod snapshot;
+pub(crate) mod system_acl;
 pub(crate) mod user_acls;
 pub(crate) mod walk;
 pub(crate) mod znode_data;

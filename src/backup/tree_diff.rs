@@ -20,6 +20,7 @@ use crate::zookeeper::snapshot::acl_repair::without_added;
 use crate::zookeeper::snapshot::tree_records::Part;
 use crate::zookeeper::snapshot::znode::StatPersisted;
 use crate::zookeeper::snapshot::znode::parent;
+use crate::zookeeper::system_acl;
 
 /// The member list, which is ignored because a restored ensemble has its own.
 const CONFIG_ZNODE: &str = "/zookeeper/config";
@@ -154,7 +155,10 @@ fn hash_znodes(
     let summary = dataset.scan(|part| match part {
         Part::Acl(number, list) => drop(lists.insert(number, without_added(list, substitutes))),
         Part::Node(it) if it.stat.session().is_none() && it.path != CONFIG_ZNODE => {
-            let has = hash_of(&(it.data, lists.get(&it.acl)));
+            // A restore closes these ACLs, which is no difference.
+            let acl = lists.get(&it.acl);
+            let closed = acl.and_then(|acl| system_acl::replacement(&it.path, acl));
+            let has = hash_of(&(it.data, closed.as_ref().or(acl)));
             node(it.path, &it.stat, has);
         }
         _ => {}

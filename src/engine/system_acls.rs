@@ -17,6 +17,7 @@ use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::quota;
+use crate::zookeeper::system_acl;
 use crate::zookeeper::walk::Reads;
 use crate::zookeeper::walk::Walk;
 
@@ -48,28 +49,22 @@ pub(crate) async fn close(context: &Context<'_>, seen: &Observed) -> Result<(), 
 
 async fn close_in(session: &mut ServerSession) -> Result<(), SessionError> {
     session.sync("/").await?;
-    replace_default(session, "/", Acl::ALL & !Acl::ADMIN).await?;
-    replace_default(session, "/zookeeper", Acl::READ).await?;
+    replace_default(session, "/").await?;
+    replace_default(session, "/zookeeper").await?;
     let mut walk = Walk::new([ZnodePath::from_server(quota::ROOT)], &READS);
     while let Some(znode) = walk.next(session).await? {
         if znode.acl.is_some_and(|it| it == [Acl::world(Acl::ALL)]) {
-            replace_default(session, znode.path.as_str(), Acl::READ).await?;
+            replace_default(session, znode.path.as_str()).await?;
         }
     }
     Ok(())
 }
 
-async fn replace_default(
-    session: &mut ServerSession,
-    path: &str,
-    perms: i32,
-) -> Result<(), SessionError> {
+async fn replace_default(session: &mut ServerSession, path: &str) -> Result<(), SessionError> {
     let replaced = async {
         let (acl, stat) = session.get_acl(path).await?;
-        if acl == [Acl::world(Acl::ALL)] {
-            session
-                .set_acl(path, &[Acl::world(perms)], stat.aversion)
-                .await?;
+        if let Some(closed) = system_acl::replacement(path, &acl) {
+            session.set_acl(path, &closed, stat.aversion).await?;
         }
         Ok(())
     };
