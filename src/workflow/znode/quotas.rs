@@ -122,6 +122,9 @@ async fn write(
     let open = vec![Acl::world(Acl::ALL)];
     let acl = if client.is_anonymous() {
         open.clone()
+    } else if client.flags.superuser {
+        // The superuser needs no entry, and a copy of the data must not admit the source's.
+        vec![Acl::world(Acl::READ)]
     } else {
         [vec![Acl::world(Acl::READ)], client.own_acl(Acl::ALL).await?].concat()
     };

@@ -42,7 +42,7 @@ async fn a_quota_is_set_as_the_superuser_and_nobody_else_can_change_it() {
     set.succeeded();
     for path in ["/a", "/a/b", "/a/b/zookeeper_limits"] {
         let acl = acl(&world, &format!("/zookeeper/quota{path}"));
-        assert!(acl.starts_with("world:anyone:r,"), "{path}: {acl}");
+        assert_eq!(acl, "world:anyone:r", "{path}");
     }
     world.zk("znode quota rm zk /a/b").await.succeeded();
 }
