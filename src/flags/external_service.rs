@@ -63,6 +63,7 @@ fn unnamed_sources(kind: ServiceType) -> Error {
     );
     Error::new(Kind::Usage, text)
         .hint(format!("name their address ranges with {setting}"))
+.hint(format!("{ALLOW_FROM} replaces the default, so it must also name the namespaces of the other clients"))
         .hint(format!(
             "or admit everyone with {}",
             NETWORK_POLICY.set("open")

@@ -71,8 +71,14 @@ impl Ensemble {
     /// Says in one line who is admitted.
     pub(crate) fn describe_admitted_clients(&self, namespace: &str) -> String {
         let name = |it: &ClientSource| match it {
-            it if *it == ClientSource::OWN_NAMESPACE => {
-                format!("the pods of namespace {namespace}")
+            ClientSource::Pods {
+                namespace: named,
+                labels,
+            } if labels.is_empty() && named.as_deref() != Some("*") => {
+                format!(
+                    "the pods of namespace {}",
+                    named.as_deref().unwrap_or(namespace)
+                )
             }
             named => named.to_string(),
         };

@@ -173,7 +173,7 @@ pub(super) struct CreateArgs {
     /// Let ZooKeeper delete the znode once it is childless and unchanged for this long
     #[arg(long, value_name = "DURATION", value_parser = ttl)]
     pub(super) ttl: Option<i64>,
-    /// ACL of the new znodes [default: the parent's, or world:anyone:cdrwa below the root]
+    /// ACL of the new znodes [default: the parent's, or world:anyone:cdrwa at the top level]
     #[arg(long, value_name = "ACL")]
     pub(super) acl: Option<String>,
     /// Output format: json, yaml, name, jsonpath=…, custom-columns=…

@@ -25,6 +25,14 @@ pub(crate) fn advise(context: &Context<'_>, before: &Observed, desired: &Ensembl
     let (name, wanted) = (&desired.name, &desired.security);
     let servers = running::servers(before);
     let hint = |command: Suggestion| context.ui.hint_at_end(context.in_namespace(&command));
+    if before
+        .ensemble()
+        .is_some_and(|it| it.admitted_clients() != desired.admitted_clients())
+    {
+        context
+            .ui
+            .status(&desired.describe_admitted_clients(&context.cluster.namespace));
+    }
     if servers.values().any(|it| it.security.tls < wanted.tls) {
         let task = match wanted.tls {
             ClientTls::Only => {

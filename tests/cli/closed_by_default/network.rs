@@ -39,7 +39,11 @@ fn namespace(name: &str) -> Value {
 async fn only_the_own_namespace_is_admitted_unless_others_are_named() {
     for (flags, peer, line) in [
         ("", own_namespace(), "only the pods of namespace default"),
-        ("--allow-from apps", namespace("apps"), "only apps"),
+        (
+            "--allow-from apps",
+            namespace("apps"),
+            "only the pods of namespace apps",
+        ),
         ("--network-policy=open", Value::Null, "every client"),
     ] {
         let world = World::default();
@@ -64,7 +68,7 @@ async fn a_new_external_service_needs_sources_or_a_policy() {
         assert_eq!(world.api.applied_changes(), "");
     }
     let line = "update zk --service-type NodePort --network-policy=open";
-    world.zk(line).await.succeeded();
+    assert_says(world.zk(line).await.succeeded(), "admits every client");
     world.zk("update zk --label a=b").await.succeeded();
 }
 

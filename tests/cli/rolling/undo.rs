@@ -177,6 +177,7 @@ async fn risky_settings_warn_only_when_they_change() {
     (6 of 6) restart server 1, the leader
     configmap/zk-config-HASH deleted: no server runs it any more
     ensemble/zk updated
+    the NetworkPolicy admits every client
     ");
     let again = updated(&world, &format!("{flags} --memory 2Gi")).await;
     assert!(!said(&again).contains("Warning"), "{again}");

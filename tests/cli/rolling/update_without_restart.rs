@@ -18,6 +18,7 @@ async fn service_and_policy_changes_restart_no_server() {
     (1 of 2) save the settings: externalTrafficPolicy: <none> -> Local, loadBalancerSourceRanges: <none> -> ["10.0.0.0/8"], networkPolicy: namespace -> true, serviceAnnotations.a/b: <none> -> c, serviceType: ClusterIP -> LoadBalancer
     (2 of 2) apply networkpolicy.networking.k8s.io/zk, service/zk-client
     ensemble/zk updated
+    the NetworkPolicy admits every client
     "#);
     let back = "--unset service-type --unset load-balancer-source-range --service-annotation a/b- --network-policy=false";
     let back = updated(&world, back).await;
