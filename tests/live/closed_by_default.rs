@@ -2,6 +2,7 @@
 
 use crate::create_failures::run_hint;
 use crate::harness::ensemble::Ensemble;
+use crate::harness::ensemble::start_writing;
 use crate::harness::failure_log::DataCheck;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_some;
@@ -48,7 +49,7 @@ fn an_acl_holds_against_every_port_and_the_quorum_secrets_can_be_replaced() {
             "{word}"
         );
     }
-    let writing = zk.start_writing(&[]);
+    let writing = start_writing(&[zk.address(1)].into(), "/other", &[]);
     writing.await_more(10);
     assert!(plugin("exec zk cons --all").ok().contains(",sid=0x"));
     assert!(plugin("exec zk dump --all").ok().contains("\t0x"));

@@ -22,7 +22,7 @@ cat "$1" >&3; grep '^HTTP.* 200' <&3"#;
 #[live_test(tier = full, area = status, minutes = 4)]
 fn either_tree_can_be_kept() {
     let namespace = Namespace::new("diverged");
-    let zk = namespace.create("zk", &[]);
+    let zk = with_open_admin_server(&namespace);
     plugin(&zk, "znode create zk /a first").ok();
     for (written, keeps_leaders) in [("second", true), ("third", false)] {
         let follower = zk.leader() % 3 + 1;
@@ -60,7 +60,7 @@ fn either_tree_can_be_kept() {
 #[live_test(tier = full, area = backup, minutes = 4)]
 fn scheduled_jobs_keep_the_last_good_backup() {
     let (namespace, s3) = (Namespace::new("last-good"), S3::new());
-    let zk = namespace.create("zk", &[]);
+    let zk = with_open_admin_server(&namespace);
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path().display();
     let [_, recipient] = ["-o", "-y"].map(|flag| {
@@ -125,6 +125,13 @@ fn hold_lock(zk: &Ensemble<'_>, id: u8) -> impl FnOnce() {
         plugin(zk, "znode stat zk /lock/1").code == Some(0)
     });
     move || drop(session.stop().ok())
+}
+
+/// Creates an ensemble whose servers let anyone save and restore a snapshot.
+fn with_open_admin_server(namespace: &Namespace) -> Ensemble<'_> {
+    let zk = namespace.create("zk", &["--config=admin.restore.enabled=true"]);
+    plugin(&zk, "znode acl set zk / world:anyone:cdrwa --superuser").ok();
+    zk
 }
 
 /// Writes, and then makes one server load a snapshot from before that.

@@ -17,7 +17,9 @@ const UNDECLARED_PORT: &str = "--config=admin.serverAddress=0.0.0.0";
 fn only_the_own_namespace_reaches_the_client_port() {
     let namespace = Namespace::exclusive("policy");
     let _firewall = testbed::firewall();
-    let zk = namespace.create("zk", &["--replicas=1", "--metrics", UNDECLARED_PORT]);
+    // The test bed's load balancers send all external traffic to this node.
+    let node = "--node-selector=kubernetes.io/hostname=n1";
+    let zk = namespace.create("zk", &["--replicas=1", "--metrics", node, UNDECLARED_PORT]);
     let image = namespace.field("pod", &zk.pod(1), ".spec.containers[0].image");
     for pod in ["kafka", "other"] {
         start_client(&namespace, pod, &image);
@@ -48,7 +50,8 @@ fn only_the_own_namespace_reaches_the_client_port() {
         outside.args(["5", "bash", "-c", &script]);
         run(outside, None).stdout == "imok"
     });
-    zk.roll("update --unset=service-type --unset=load-balancer-source-range --unset=external-traffic-policy").ok();
+    zk.roll("update --unset=service-type --unset=load-balancer-source-range")
+        .ok();
 
     zk.roll(&format!("update --allow-from {}:app=kafka", namespace.name))
         .ok();

@@ -129,11 +129,17 @@ impl Sequence<'_> {
         in_walk_order(self.model.keys().filter(|it| is_within(it, root)))
     }
 
+    /// Adds a znode with the ACL of its parent.
+    fn add(&mut self, path: String, data: Option<Vec<u8>>) {
+        let znode = Znode::new(data, &self.model[parent(&path)].acl);
+        self.model.insert(path, znode);
+    }
+
     fn add_ancestors(&mut self, path: &str) {
         for (end, _) in path.match_indices('/').skip(1) {
-            self.model
-                .entry(path[..end].to_owned())
-                .or_insert_with(|| Znode::new(None, OPEN));
+            if !self.model.contains_key(&path[..end]) {
+                self.add(path[..end].to_owned(), None);
+            }
         }
     }
 
@@ -166,7 +172,7 @@ impl Sequence<'_> {
         }
         let error = self.creation_error(&path);
         if self.run("create zk", &args, error).is_some() {
-            self.model.insert(path, Znode::new(data, OPEN));
+            self.add(path, data);
         }
     }
 
@@ -184,7 +190,7 @@ impl Sequence<'_> {
         let path = format!("{prefix}{:010}", self.test.java.znode(parent).counter());
         let output = self.run("create zk --sequential -o name", &[&prefix], None);
         assert_eq!(output, Some(format!("{path}\n")));
-        self.model.insert(path, Znode::new(None, OPEN));
+        self.add(path, None);
     }
 
     fn set(&mut self, path: &str) {
