@@ -644,7 +644,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('-f', '-f', [CompletionResultType]::ParameterName, 'Read the data from this file')
             [CompletionResult]::new('--filename', '--filename', [CompletionResultType]::ParameterName, 'Read the data from this file')
             [CompletionResult]::new('--ttl', '--ttl', [CompletionResultType]::ParameterName, 'Let ZooKeeper delete the znode once it is childless and unchanged for this long')
-            [CompletionResult]::new('--acl', '--acl', [CompletionResultType]::ParameterName, 'ACL of the new znodes [default: the parent''s, or world:anyone:cdrwa below the root]')
+            [CompletionResult]::new('--acl', '--acl', [CompletionResultType]::ParameterName, 'ACL of the new znodes [default: the parent''s, or world:anyone:cdrwa at the top level]')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Output format: json, yaml, name, jsonpath=…, custom-columns=…')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Output format: json, yaml, name, jsonpath=…, custom-columns=…')
             [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show what would change')

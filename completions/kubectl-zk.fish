@@ -583,7 +583,7 @@ sasl\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l id -d 'Connect to this server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s f -l filename -d 'Read the data from this file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l ttl -d 'Let ZooKeeper delete the znode once it is childless and unchanged for this long' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l acl -d 'ACL of the new znodes [default: the parent\'s, or world:anyone:cdrwa below the root]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l acl -d 'ACL of the new znodes [default: the parent\'s, or world:anyone:cdrwa at the top level]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s o -l output -d 'Output format: json, yaml, name, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l dry-run -d 'Only show what would change' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
