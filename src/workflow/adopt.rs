@@ -132,7 +132,7 @@ pub(crate) async fn run(
     }
     let steps: RefCell<Vec<AdoptStep>> = RefCell::default();
     let done = format!("{outcome} {}", options.source);
-    if healing.is_none() && is_enabling_tls(context, &ensemble).await? {
+    if is_enabling_tls(context, &ensemble).await? {
         let result = Box::pin(conclude(context, options, &ensemble, &steps)).await;
         report(context, options, name, steps.take(), result.map(|()| done))?;
         return Box::pin(print_result(context, options, &ensemble)).await;

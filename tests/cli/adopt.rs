@@ -11,6 +11,7 @@ use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::sample::sample;
+use crate::security::created_unprotected;
 use crate::security::refusal;
 
 const UNDO: &str = "adopt old --undo --yes";
@@ -367,4 +368,31 @@ async fn a_backup_has_the_settings_without_the_record() {
         text.contains("\"replicas\"") && !text.contains("adoption"),
         "{text}"
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_kill_while_tls_is_turned_on_is_continued_by_the_same_command() {
+    let whole = created_unprotected("").await;
+    committed(&whole);
+    whole.zk("adopt old").await.succeeded();
+    let log = whole.api.log();
+    let requests = log
+        .lines()
+        .enumerate()
+        .filter(|(_, it)| it.contains("/eviction"));
+    let (last, _) = requests.last().unwrap();
+
+    let world = created_unprotected("").await;
+    committed(&world);
+    world.api.fault(Trigger::After(last), ApiFault::Hangs);
+    tokio::select! {
+    outcome = world.zk("adopt old") => panic!("it was not killed: {outcome}"),
+    () = world.api.await_requests(last + 1) => {}
+    }
+    world.api.reset();
+    world.zk("adopt old").await.succeeded();
+    let template = |it: &World| {
+        it.api.object("statefulsets", "zk-server-1").unwrap()["spec"]["template"].take()
+    };
+    assert_eq!(template(&world), template(&whole));
 }
