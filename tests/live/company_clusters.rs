@@ -86,7 +86,7 @@ fn the_log_level_the_service_fields_and_zookeepers_scripts_work() {
     // The loggers whose lines the plugin reads stay at INFO.
     let logged = log();
     let kept = [
-        ".ZooKeeperServer@",
+        "ZooKeeperServer@",
         ".ZookeeperBanner@",
         ".Environment@",
         ".QuorumPeer@",

@@ -6,7 +6,7 @@ use std::fs;
 use crate::harness::ensemble::create;
 use crate::harness::namespace::Namespace;
 
-/// The ensemble's objects that are not of this team.
+/// The ensemble's objects that are not of this team. Certificate Secrets keep their labels.
 fn without(namespace: &Namespace, name: &str, team: &str) -> String {
     let labels = format!("app.kubernetes.io/instance={name},team!={team}");
     namespace
@@ -19,6 +19,9 @@ fn without(namespace: &Namespace, name: &str, team: &str) -> String {
             "name",
         ])
         .ok()
+        .split_inclusive('\n')
+        .filter(|it| !it.contains("-quorum-"))
+        .collect()
 }
 
 #[live_test(tier = full, area = rolling, minutes = 1)]
