@@ -128,35 +128,29 @@ pub(crate) async fn wait(
                     .map(|()| None)
             }
             Next::Stop(stuck) => Err(startup_error(context, &seen, stuck).await),
-            Next::Seal | Next::Done(_) => {
-                // A session fails during an election, so the next iteration retries it.
-                if let Err(error) = close_acls_before_seal(context, &seen).await {
-                    *last.borrow_mut() = error.to_string();
-                    return Ok(None);
+            Next::Seal | Next::Done(_) if !try_closing(context, &seen, &last).await => Ok(None),
+            Next::Seal | Next::Done(_) => match seal_and_mark(context, &seen).await {
+                // Sealing is idempotent, so the next iteration retries it.
+                Err(fault) if fault.is_transient() => {
+                    *last.borrow_mut() = fault.to_string();
+                    Ok(None)
                 }
-                match seal_and_mark(context, &seen).await {
-                    // Sealing is idempotent, so the next iteration retries it.
-                    Err(fault) if fault.is_transient() => {
-                        *last.borrow_mut() = fault.to_string();
-                        Ok(None)
-                    }
-                    Err(fault) => Err(missing_identity_error(context, name, fault)),
-                    // All servers are in sync and no deletion has begun, so another observation would
-                    // add only the seal.
-                    Ok(seen)
-                        if next == Next::Seal && seen.verify().is_ok() && lease.is_held().await =>
-                    {
-                        let sealed = Fact::Known(true);
-                        Ok(Some(Observed { sealed, ..seen }))
-                    }
-                    Ok(seen) => {
-                        if !was_sealed.replace(true) {
-                            pace.skip_wait();
-                        }
-                        Ok(matches!(next, Next::Done(_)).then_some(seen))
-                    }
+                Err(fault) => Err(missing_identity_error(context, name, fault)),
+                // All servers are in sync and no deletion has begun, so another observation would
+                // add only the seal.
+                Ok(seen)
+                    if next == Next::Seal && seen.verify().is_ok() && lease.is_held().await =>
+                {
+                    let sealed = Fact::Known(true);
+                    Ok(Some(Observed { sealed, ..seen }))
                 }
-            }
+                Ok(seen) => {
+                    if !was_sealed.replace(true) {
+                        pace.skip_wait();
+                    }
+                    Ok(matches!(next, Next::Done(_)).then_some(seen))
+                }
+            },
         }
     };
     let result = poll::until_with_pace(&pace, timeout, step).await;
@@ -167,6 +161,14 @@ pub(crate) async fn wait(
         .take()
         .explain(context, error, incident::cure)
         .await)
+}
+
+/// Closes the ACLs, or records in `last` why not. A session fails during an election, so the caller retries.
+async fn try_closing(context: &Context<'_>, seen: &Observed, last: &RefCell<String>) -> bool {
+    let closed = close_acls_before_seal(context, seen).await;
+    closed
+        .map_err(|error| last.replace(error.to_string()))
+        .is_ok()
 }
 
 /// Adjusts the polling rate. A server starts serving seconds after its container starts, and the

@@ -39,6 +39,12 @@ async fn makes_an_ensemble() {
     ensemble/zk: 16 objects created
     the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn sends_these_requests() {
+    let world = World::default();
+    world.zk("create zk").await.succeeded();
     insta::assert_snapshot!(world.api.log(), @"
     get secrets/zk-identity
     get secrets/zk-quorum-ca

@@ -113,7 +113,7 @@ mod tests {
             }],
         });
         let all = Cons::parse(&text(Word::Cons, &response).unwrap()).connections;
-        let found = Vec::from_iter(all.iter().map(|it| (&*it.client, it.session())));
+        let found: Vec<_> = all.iter().map(|it| (&*it.client, it.session())).collect();
         assert_eq!(
             found,
             [

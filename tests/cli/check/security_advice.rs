@@ -68,7 +68,7 @@ async fn digest_and_ip_are_no_required_login() {
                 intent["config"] =
                     json!({"enforce.auth.enabled": "true", "enforce.auth.schemes": schemes});
                 *text = intent.to_string().into();
-            })
+            });
         });
         let found = result(&world, "ineffective-login").await;
         assert_eq!(found["result"], "warning", "{found}");
