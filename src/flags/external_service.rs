@@ -59,11 +59,15 @@ fn unnamed_sources(kind: ServiceType) -> Error {
         _ => ALLOW_FROM.to_string(),
     };
     let text = format!(
-        "a {kind:?} Service can be reached from outside the cluster, and no clients are named"
+        "a {kind:?} Service can be reached from outside the cluster, and no \
+         clients are named"
     );
     Error::new(Kind::Usage, text)
         .hint(format!("name their address ranges with {setting}"))
-.hint(format!("{ALLOW_FROM} replaces the default, so it must also name the namespaces of the other clients"))
+        .hint(format!(
+            "{ALLOW_FROM} replaces the default, so it must also name the namespaces \
+             of the other clients"
+        ))
         .hint(format!(
             "or admit everyone with {}",
             NETWORK_POLICY.set("open")

@@ -71,7 +71,10 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
     if upgrades {
         desired = protect(desired)?;
     } else if is_due {
-        context.ui.warning("the ensemble gets the protections of a new one only while all of its servers serve and no change is unfinished; run this command again then");
+        context.ui.warning(
+            "the ensemble gets the protections of a new one only while all of its \
+             servers serve and no change is unfinished; run this command again then",
+        );
     }
     if first.ensemble().is_some_and(|it| it.image != desired.image) {
         check_release(&desired.image)?;

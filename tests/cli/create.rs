@@ -42,6 +42,7 @@ async fn makes_an_ensemble() {
 }
 
 #[tokio::test(start_paused = true)]
+#[expect(clippy::too_many_lines, reason = "the snapshot has a line per request")]
 async fn sends_these_requests() {
     let world = World::default();
     world.zk("create zk").await.succeeded();

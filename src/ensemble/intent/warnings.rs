@@ -73,8 +73,11 @@ impl Ensemble {
             && !(self.names_address_ranges() && self.keeps_client_addresses())
         {
             advice.push(format!(
-"the NetworkPolicy may keep out the clients of the {:?} Service: it needs their address ranges in {ALLOW_FROM}, and {}",
-self.service.kind, EXTERNAL_TRAFFIC_POLICY.set("Local")));
+                "the NetworkPolicy may keep out the clients of the {:?} Service: it needs \
+                 their address ranges in {ALLOW_FROM}, and {}",
+                self.service.kind,
+                EXTERNAL_TRAFFIC_POLICY.set("Local")
+            ));
         }
         if image::is_incompatible(&self.image) {
             advice.push(format!(

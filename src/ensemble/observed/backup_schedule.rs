@@ -50,7 +50,11 @@ pub(crate) struct ScheduleAccess {
 impl ScheduleAccess {
     pub(crate) fn problem(&self) -> Option<String> {
         if self.is_outdated {
-            return Some("the image of the scheduled backups is from an earlier plugin, which cannot back up an ensemble with these settings".to_owned());
+            return Some(
+                "the image of the scheduled backups is from an earlier plugin, which \
+                 cannot back up an ensemble with these settings"
+                    .to_owned(),
+            );
         }
         let names = self.denied.join(", ");
         (!names.is_empty()).then(|| {

@@ -53,7 +53,8 @@ pub(super) async fn suggest_policy(context: &Context<'_>, seen: &Observed) {
         ));
     }
     context.ui.hint(&format!(
-        "every client is still admitted; to admit only the namespaces of the connected ones, after adding any others: {}",
+        "every client is still admitted; to admit only the namespaces of the \
+         connected ones, after adding any others: {}",
         seen.advice(&ALLOW_FROM.set_list(namespaces))
     ));
 }
