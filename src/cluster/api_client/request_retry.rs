@@ -2,6 +2,7 @@
 //!
 //! Every request of the [`kube::Client`] passes through [`Sender::send`].
 
+use http::request::Parts;
 use std::error::Error as _;
 use std::future::poll_fn;
 use std::pin::pin;
@@ -24,6 +25,7 @@ use tower::BoxError;
 use crate::cluster::api_client::token_refresh::Login;
 use crate::cluster::api_client::warnings::Warnings;
 use crate::cluster::fault::Fault;
+use crate::cluster::fault::api_status;
 use crate::cluster::fault::connection;
 
 /// The default for `--request-timeout`. kubectl has none, and hangs for minutes if packets are
@@ -32,6 +34,9 @@ pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The number of retries of a GET. The backoff adds up to 1.4 s.
 const RETRIES: u32 = 3;
+
+/// The number of retries of a throttled request, as in client-go.
+const THROTTLED_RETRIES: u32 = 10;
 
 /// The delay before the first retry, doubled each time. client-go waits a constant 1 s, from
 /// `Retry-After`.
@@ -56,8 +61,8 @@ pub struct Sender {
 impl Sender {
     /// Sends one request.
     ///
-    /// A GET that receives 429, 503 or 504 is retried after `Retry-After` or a short backoff, if
-    /// the deadline allows. Requests with possible side effects (writes, exec) are sent once.
+    /// A throttled request was not processed, so it is repeated after `Retry-After` whatever its
+    /// method. A GET is also repeated after a 503 or 504. No wait exceeds the deadline.
     /// Errors are of type [`Fault`].
     pub async fn send(self, request: Request<Body>) -> Result<Response<Body>, BoxError> {
         let Some(after) = self.deadline else {
@@ -79,24 +84,22 @@ impl Sender {
         request: Request<Body>,
         until: Option<Instant>,
     ) -> Result<Response<Body>, Fault> {
-        let spare = clone_for_retry(&request);
-        let mut response = self.send_once(request).await?;
-        let Some(spare) = spare else {
-            return Ok(response);
-        };
-        for attempt in 0..RETRIES {
-            let Some(wait) = retry_delay(&response, attempt) else {
-                break;
-            };
-            if until.is_some_and(|until| until <= Instant::now() + wait) {
-                break;
+        let (head, body) = request.into_parts();
+        let body = body
+            .collect_bytes()
+            .await
+            .map_err(|error| self.connection_fault(&error))?;
+        let mut attempt = 0;
+        loop {
+            let request = Request::from_parts(head.clone(), Body::from(body.clone()));
+            let response = self.send_once(request).await?;
+            let wait = retry_delay(&head, &response, attempt);
+            match wait.filter(|wait| until.is_none_or(|until| Instant::now() + *wait < until)) {
+                Some(wait) => tokio::time::sleep(wait).await,
+                None => return Ok(response),
             }
-            tokio::time::sleep(wait).await;
-            response = self
-                .send_once(spare.clone().map(|()| Body::empty()))
-                .await?;
+            attempt += 1;
         }
-        Ok(response)
     }
 
     async fn send_once(&self, mut request: Request<Body>) -> Result<Response<Body>, Fault> {
@@ -145,11 +148,21 @@ impl Sender {
 
     /// Buffers the response body, so that the deadline covers it too.
     async fn buffer_body(&self, response: Response<Body>) -> Result<Response<Body>, Fault> {
-        let (head, body) = response.into_parts();
+        let (mut head, body) = response.into_parts();
         let bytes = body
             .collect_bytes()
             .await
             .map_err(|error| self.connection_fault(&error))?;
+        // Waiting a few seconds does not change a disruption budget.
+        if head.status == StatusCode::TOO_MANY_REQUESTS
+            && let Ok(status) = serde_json::from_slice(&bytes)
+            && matches!(
+                api_status::fault(status),
+                Fault::TooManyRequests { budget: true, .. }
+            )
+        {
+            head.headers.remove(RETRY_AFTER);
+        }
         Ok(Response::from_parts(head, Body::from(bytes)))
     }
 
@@ -159,25 +172,20 @@ impl Sender {
     }
 }
 
-/// Returns a copy of the request if it is safe to retry.
-fn clone_for_retry(request: &Request<Body>) -> Option<Request<()>> {
-    if request.method() != Method::GET || request.headers().contains_key(UPGRADE) {
-        return None;
-    }
-    let mut copy = Request::new(());
-    copy.method_mut().clone_from(request.method());
-    copy.uri_mut().clone_from(request.uri());
-    copy.headers_mut().clone_from(request.headers());
-    Some(copy)
-}
-
 /// Returns the delay before a retry, or `None` if the response is final.
-fn retry_delay(response: &Response<Body>, attempt: u32) -> Option<Duration> {
-    match response.status() {
-        StatusCode::TOO_MANY_REQUESTS
-        | StatusCode::SERVICE_UNAVAILABLE
-        | StatusCode::GATEWAY_TIMEOUT => {
-            Some(retry_after(response.headers()).unwrap_or(INITIAL_BACKOFF * 2u32.pow(attempt)))
+fn retry_delay(request: &Parts, response: &Response<Body>, attempt: u32) -> Option<Duration> {
+    let only_reads = request.method == Method::GET && !request.headers.contains_key(UPGRADE);
+    match (response.status(), retry_after(response.headers())) {
+        (StatusCode::TOO_MANY_REQUESTS, Some(wait)) => {
+            (attempt < THROTTLED_RETRIES).then_some(wait)
+        }
+        (
+            StatusCode::TOO_MANY_REQUESTS
+            | StatusCode::SERVICE_UNAVAILABLE
+            | StatusCode::GATEWAY_TIMEOUT,
+            wait,
+        ) if only_reads && attempt < RETRIES => {
+            Some(wait.unwrap_or(INITIAL_BACKOFF * 2u32.pow(attempt)))
         }
         _ => None,
     }

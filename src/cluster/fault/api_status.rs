@@ -45,6 +45,10 @@ fn other(code: u16, reason: String, message: String) -> Fault {
     match reason.as_str() {
         NO_STATUS => match code {
             401 => Fault::Unauthorized,
+            429 => Fault::TooManyRequests {
+                budget: false,
+                message: summarize_body(code, &message),
+            },
             _ => Fault::Server {
                 code,
                 reason: reason_for_code(code).to_owned(),
@@ -64,7 +68,6 @@ fn reason_for_code(code: u16) -> &'static str {
     match code {
         403 => "Forbidden",
         404 => "NotFound",
-        429 => "TooManyRequests",
         502 => "InternalError",
         503 => "ServiceUnavailable",
         504 => "Timeout",

@@ -201,3 +201,33 @@ fn streams_have_no_end_to_wait_for() {
             .unwrap()
     ));
 }
+
+/// The answer of priority and fairness, which precedes any processing.
+const THROTTLED: Answer =
+    Answer::Says(429, Some(1), "Too many requests, please try again later.\n");
+
+#[tokio::test(start_paused = true)]
+async fn a_throttled_write_is_repeated_ten_times() {
+    let (client, script) = Script::client(&[THROTTLED], Some(REQUEST_TIMEOUT));
+    let pods: Api<Pod> = Api::default_namespaced(client);
+    let created = pods
+        .create(&kube::api::PostParams::default(), &Pod::default())
+        .await;
+    let fault = Fault::from(created.unwrap_err());
+    assert!(
+        matches!(fault, Fault::TooManyRequests { budget: false, .. }),
+        "{fault:?}"
+    );
+    assert_eq!(script.times(), Vec::from_iter((0..=10).map(|it| it * 1000)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_eviction_is_repeated_unless_a_budget_refuses_it() {
+    let refusal = r#"{"kind":"Status","reason":"TooManyRequests","code":429,"details":{"causes":[{"reason":"DisruptionBudget"}]}}"#;
+    let (client, script) = Script::client(&[THROTTLED, Answer::Says(429, Some(10), refusal)], None);
+    let pods: Api<Pod> = Api::default_namespaced(client);
+    pods.evict("a", &kube::api::EvictParams::default())
+        .await
+        .unwrap_err();
+    assert_eq!(script.times(), [0, 1000]);
+}
