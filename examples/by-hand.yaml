@@ -14,7 +14,7 @@
 # - enableServiceLinks must be true, its default, for those variables to be there at all.
 # - A server has one address for both of its ports, so zk-peer-N carries the election's port as well, and `peer` is the
 #   first: ZK_PEER_N_SERVICE_PORT is the first port. zk-election-N is left with giving ZK_ELECTION_N_SERVICE_PORT.
-#   `client` is on it for clients that are given every server, or that follow the ensemble's own list, as Curator does.
+#   `client` is on it for clients that are given every server.
 # - A Service's port must be the container's: a server listens at the port that its own line has. (2014 had 2888, 2889
 #   and 2890, as Services shared one space of ports.)
 # - publishNotReadyAddresses: servers must find each other before they are ready. zk-client has it not: clients go to
@@ -98,8 +98,6 @@ data:
     tickTime=2000
     initLimit=10
     syncLimit=5
-    autopurge.purgeInterval=1
-    autopurge.snapRetainCount=3
     4lw.commands.whitelist=srvr,mntr,ruok,conf,cons,stat,envi,dirs,wchs,isro,hash,dump
     admin.serverAddress=127.0.0.1
 ---

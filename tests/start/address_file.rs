@@ -61,11 +61,11 @@ pub(crate) fn asked(pod: &Pod) -> Vec<String> {
     asked
 }
 
-pub(crate) const OF_THREE: &str = "server.2=10.96.0.2:2888:3888:participant;2181\nserver.3=10.96.0.3:2888:3888:participant;2181\nserver.1=10.96.0.1:2888:3888:participant;2181\n";
+pub(crate) const OF_THREE: &str = "server.2=10.96.0.2:2888:3888:participant\nserver.3=10.96.0.3:2888:3888:participant\nserver.1=10.96.0.1:2888:3888:participant\n";
 
 /// A member list with a server that the file lacks.
 pub(crate) const WITH_A_FOURTH: &str =
-    "server.1=10.96.0.1:2888:3888:participant;2181\nserver.4=10.96.0.4:2888:3888:participant;2181";
+    "server.1=10.96.0.1:2888:3888:participant\nserver.4=10.96.0.4:2888:3888:participant";
 
 #[test]
 fn the_file_says_where_the_founders_are() {
@@ -133,7 +133,7 @@ fn a_file_of_another_namespace_is_not_read() {
         pod.starts();
         assert_eq!(
             pod.list(),
-            "server.2=192.0.2.2:2888:3888:participant;2181\nserver.3=192.0.2.3:2888:3888:participant;2181\nserver.1=10.96.9.1:2888:3888:participant;2181\n"
+            "server.2=192.0.2.2:2888:3888:participant\nserver.3=192.0.2.3:2888:3888:participant\nserver.1=10.96.9.1:2888:3888:participant\n"
         );
     }
 }
@@ -152,7 +152,7 @@ fn service_variables_are_ignored() {
     pod.starts();
     assert!(
         pod.list()
-            .ends_with("server.4=10.96.0.4:2888:3888:participant;2181\n"),
+            .ends_with("server.4=10.96.0.4:2888:3888:participant\n"),
         "{}",
         pod.list()
     );
@@ -181,7 +181,7 @@ fn an_environment_that_another_service_overwrote_is_refused() {
     pod.starts();
     assert!(
         pod.list()
-            .ends_with("server.4=10.96.0.4:2888:3888:participant;2181\n"),
+            .ends_with("server.4=10.96.0.4:2888:3888:participant\n"),
         "a member that is no founder keeps its address: {}",
         pod.list()
     );

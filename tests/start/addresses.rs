@@ -39,7 +39,7 @@ fn ipv6_addresses_are_in_brackets() {
     pod.starts();
     assert!(
         pod.list()
-            .contains("server.2=[fd00::2]:2888:3888:participant;2181\n"),
+            .contains("server.2=[fd00::2]:2888:3888:participant\n"),
         "{}",
         pod.list()
     );

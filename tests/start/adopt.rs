@@ -84,7 +84,7 @@ fn assert_participants(pod: &Pod, ids: [u8; 3], moment: &str) {
     lines.sort();
     assert_eq!(
         lines,
-        ids.map(|id| format!("server.{id}=10.96.0.{id}:2888:3888:participant;2181")),
+        ids.map(|id| format!("server.{id}=10.96.0.{id}:2888:3888:participant")),
         "{moment}"
     );
     assert!(!pod.has("initialize"), "{moment}");
@@ -150,7 +150,7 @@ fn a_server_without_a_seat_observes() {
     pod.starts();
     assert!(
         pod.list()
-            .contains("server.91=10.96.0.91:2888:3888:observer;")
+            .contains("server.91=10.96.0.91:2888:3888:observer\n")
     );
     assert_eq!(pod.setting("reconfigEnabled"), "false");
 }
@@ -199,10 +199,7 @@ fn the_copy_has_three_snapshots_and_the_logs_that_they_need() {
         let pod = copier(&format!("{needed} {others}"));
         pod.starts();
         assert_eq!(copied(&pod), needed);
-        assert_eq!(
-            pod.list(),
-            "server.91=10.96.0.91:2888:3888:participant;2181\n"
-        );
+        assert_eq!(pod.list(), "server.91=10.96.0.91:2888:3888:participant\n");
         assert_eq!(pod.setting("snapshot.trust.empty"), "");
     }
 }
@@ -244,7 +241,7 @@ fn nothing_is_copied_after_the_seal() {
     assert!(!pod.has("version-2"));
     assert!(
         pod.list()
-            .contains("server.91=10.96.0.91:2888:3888:observer;")
+            .contains("server.91=10.96.0.91:2888:3888:observer\n")
     );
 }
 

@@ -90,7 +90,8 @@ fn a_lone_server_does_not_bootstrap_by_default() {
 
 #[test]
 fn a_member_keeps_its_list_despite_the_environment() {
-    let list = "server.1=10.96.0.1:2888:3888:participant;2181\nserver.2=10.96.0.2:2888:3888:participant;2181\n";
+    let list =
+        "server.1=10.96.0.1:2888:3888:participant\nserver.2=10.96.0.2:2888:3888:participant\n";
     let mut pod = plain();
     pod.write("ensemble", "1\n");
     pod.write("myid", "1\n");
@@ -131,7 +132,7 @@ fn zk_founded_acts_like_the_seal() {
         pod.starts();
         assert!(
             pod.list()
-                .contains("server.1=10.96.0.1:2888:3888:observer;2181\n"),
+                .contains("server.1=10.96.0.1:2888:3888:observer\n"),
             "{}",
             pod.list()
         );

@@ -29,7 +29,7 @@ fn dns_overrides_the_file() {
     pod.starts();
     assert_eq!(
         pod.list(),
-        "server.2=10.96.7.2:2888:3888:participant;2181\nserver.3=[fd00::3]:2888:3888:participant;2181\nserver.1=10.96.0.1:2888:3888:participant;2181\n"
+        "server.2=10.96.7.2:2888:3888:participant\nserver.3=[fd00::3]:2888:3888:participant\nserver.1=10.96.0.1:2888:3888:participant\n"
     );
 }
 
@@ -86,7 +86,7 @@ fn a_member_without_a_service_gets_an_unused_address() {
         pod.starts();
         assert!(
             pod.list()
-                .ends_with("server.4=192.0.2.4:2888:3888:participant;2181\n"),
+                .ends_with("server.4=192.0.2.4:2888:3888:participant\n"),
             "{}",
             pod.list()
         );
@@ -97,7 +97,7 @@ fn a_member_without_a_service_gets_an_unused_address() {
         pod.starts();
         assert!(
             pod.list()
-                .ends_with("server.4=10.96.7.4:2888:3888:participant;2181\n"),
+                .ends_with("server.4=10.96.7.4:2888:3888:participant\n"),
             "{}",
             pod.list()
         );
@@ -117,7 +117,7 @@ fn a_member_of_which_nothing_is_known_keeps_its_address() {
         pod.starts();
         assert!(
             pod.list()
-                .ends_with("server.4=10.96.0.4:2888:3888:participant;2181\n"),
+                .ends_with("server.4=10.96.0.4:2888:3888:participant\n"),
             "{does}: {}",
             pod.list()
         );

@@ -19,7 +19,7 @@ fn the_prefix_is_the_ensembles_name_in_upper_case_with_underscores() {
         pod.starts();
         assert!(
             pod.list()
-                .contains("server.3=10.96.5.3:2888:3888:participant;2181\n"),
+                .contains("server.3=10.96.5.3:2888:3888:participant\n"),
             "{}",
             pod.list()
         );
@@ -41,7 +41,7 @@ fn ports_are_those_of_the_services() {
     pod.starts();
     assert!(
         pod.list()
-            .contains("server.2=10.96.0.2:12888:13888:participant;2181\n"),
+            .contains("server.2=10.96.0.2:12888:13888:participant\n"),
         "{}",
         pod.list()
     );

@@ -2,13 +2,13 @@
 
 use crate::pod::Pod;
 
-const FOUNDERS: &str = "server.2=10.96.0.2:2888:3888:participant;2181
-server.3=10.96.0.3:2888:3888:participant;2181
-server.1=10.96.0.1:2888:3888:participant;2181
+const FOUNDERS: &str = "server.2=10.96.0.2:2888:3888:participant
+server.3=10.96.0.3:2888:3888:participant
+server.1=10.96.0.1:2888:3888:participant
 ";
-const JOINER: &str = "server.2=10.96.0.2:2888:3888:participant;2181
-server.3=10.96.0.3:2888:3888:participant;2181
-server.1=10.96.0.1:2888:3888:observer;2181
+const JOINER: &str = "server.2=10.96.0.2:2888:3888:participant
+server.3=10.96.0.3:2888:3888:participant
+server.1=10.96.0.1:2888:3888:observer
 ";
 const ACTIVE: &str = "server.1=10.96.0.1:2888:3888:participant;0.0.0.0:2181
 server.2=10.96.0.2:2888:3888:participant;0.0.0.0:2181
@@ -41,10 +41,7 @@ fn a_single_server_founds_alone() {
     let mut pod = Pod::new();
     pod.set("ZK_SERVERS", "1");
     pod.starts();
-    assert_eq!(
-        pod.list(),
-        "server.1=10.96.0.1:2888:3888:participant;2181\n"
-    );
+    assert_eq!(pod.list(), "server.1=10.96.0.1:2888:3888:participant\n");
     assert!(pod.has("initialize"));
 }
 
@@ -237,7 +234,7 @@ fn a_lost_disk_passes_over_a_server_without_a_service() {
     pod.starts();
     assert_eq!(
         pod.list(),
-        "server.2=10.96.0.2:2888:3888:participant;2181\nserver.1=10.96.0.1:2888:3888:observer;2181\n"
+        "server.2=10.96.0.2:2888:3888:participant\nserver.1=10.96.0.1:2888:3888:observer\n"
     );
 }
 

@@ -17,8 +17,9 @@ use crate::sigkill::with_each_disk;
 use crate::stub_server::NOT_SERVING;
 use crate::stub_server::Stub;
 
-const ALONE: &str = "server.1=127.0.0.1:2888:3888:participant;2181\n";
-const OTHERS: &str = "server.2=127.0.0.1:2888:3888:participant;2181\nserver.3=127.0.0.1:2888:3888:participant;2181\n";
+const ALONE: &str = "server.1=127.0.0.1:2888:3888:participant\n";
+const OTHERS: &str =
+    "server.2=127.0.0.1:2888:3888:participant\nserver.3=127.0.0.1:2888:3888:participant\n";
 
 fn peer(srvr: &'static str, conf: &'static str) -> Stub {
     Stub::new(move |word| Some(if word == b"srvr" { srvr } else { conf }))
@@ -47,7 +48,7 @@ fn with_old_disk(mut pod: Pod, peers: &Stub) -> Pod {
 #[track_caller]
 fn joins(pod: &Pod) {
     pod.starts();
-    assert!(pod.list().ends_with(":observer;2181\n"), "{}", pod.list());
+    assert!(pod.list().ends_with(":observer\n"), "{}", pod.list());
     assert!(!pod.has("version-2") && !pod.has("initialize"));
     assert!(!pod.has("conf/zoo.cfg.dynamic.100000000"));
     assert_eq!(pod.read("outdated.1/version-2/log.100000001"), "data");

@@ -238,16 +238,14 @@ fn a_member_rewrites_only_its_own_client_address() {
 }
 
 #[test]
-fn founders_and_joiners_rewrite_every_client_address() {
-    for (mode, address) in [("only", LOOPBACK), ("both", "2181")] {
+fn founders_and_joiners_have_their_client_address_only_in_zoo_cfg() {
+    for (mode, address) in [("only", "127.0.0.1"), ("both", "")] {
         let pod = secured(Pod::new(), mode);
-        for role in ["participant", "observer"] {
+        for _ in ["founder", "joiner"] {
             pod.starts();
-            assert_eq!(client_addresses(&pod.list()), [address; 3]);
-            assert!(
-                pod.list()
-                    .contains(&format!("server.1=10.96.0.1:2888:3888:{role};"))
-            );
+            assert!(!pod.list().contains(';'));
+            assert_eq!(pod.setting("clientPort"), "2181");
+            assert_eq!(pod.setting("clientPortAddress"), address);
             pod.seal();
         }
     }
@@ -289,35 +287,6 @@ fn a_full_disk_stops_only_a_change_of_mode_and_keeps_the_list() {
         end.reason.contains("dynamic.200000003: is the disk full"),
         "{end:?}"
     );
-}
-
-#[test]
-fn a_server_whose_client_port_was_moved_is_restarted() {
-    for (mode, same, moved) in [
-        ("only", "localhost:2181", "0.0.0.0:2181"),
-        ("both", "0.0.0.0:2181", LOOPBACK),
-    ] {
-        let list = |own: &str| {
-            format!(
-                "server.11=10.96.7.11:2888:3888:participant;{moved}\nserver.1=10.96.7.1:2888:3888:participant;{own}"
-            )
-        };
-        let pod = long_running(mode);
-        let mut running = start(&pod);
-        pod.activates("300000000", &list(same));
-        await_round(&pod, "client");
-        assert!(running.is_running(), "{mode}");
-        pod.activates("300000001", &list(moved));
-        let end = running.end();
-        assert!(
-            end.code == 143 && end.said.contains("moved the client port"),
-            "{end:?}"
-        );
-        fs::remove_file(pod.path("running")).unwrap();
-        let mut running = start(&pod);
-        await_round(&pod, "client");
-        assert!(running.is_running(), "{mode}");
-    }
 }
 
 #[test]

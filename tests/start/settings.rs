@@ -92,7 +92,7 @@ fn a_base_cannot_break_what_is_ours() {
             "{key}: {config}"
         );
         assert!(
-            !config.contains("clientPort") && !config.contains("server."),
+            config.matches("clientPort").count() == 1 && !config.contains("server."),
             "{key}: {config}"
         );
         fixed(&pod);

@@ -80,7 +80,7 @@ fn never_founds_after_the_seal(pod: fn() -> Pod) {
         victim.seal();
         victim.starts();
         assert!(!victim.has("initialize"), "killed at {moment}");
-        let observer = "server.1=10.96.0.1:2888:3888:observer;2181\n";
+        let observer = "server.1=10.96.0.1:2888:3888:observer\n";
         assert!(victim.list().contains(observer), "killed at {moment}");
     });
 }

@@ -28,7 +28,7 @@ take_seat() {
     grep -q "^server\.$id=" "$list" ||
       refuse "no Service address for server $id, which the member list must name"
   done
-  { sed 's/:observer;/:participant;/' "$list" >"$list.new" && sync "$list.new" && mv "$list.new" "$list.0" && sync "$conf"; } ||
+  { sed 's/:observer$/:participant/' "$list" >"$list.new" && sync "$list.new" && mv "$list.new" "$list.0" && sync "$conf"; } ||
     refuse "cannot write $list.0: is the disk full?"
   set_key dynamicConfigFile "$list.0"
 }

@@ -10,8 +10,6 @@ set -euo pipefail
 config=$1
 conf=${1%/*}
 stores=$ZK_SECRETS/stores
-client_address=2181
-[[ $ZK_TLS != only ]] || client_address=127.0.0.1:2181
 
 refuse() {
   printf '%s\n' "$*" | tee "$ZK_TERMINATION_LOG" >&2 2>/dev/null || :
@@ -228,60 +226,15 @@ build_jaas_file() {
   write_atomically "$stores/jaas.conf" "${quorum}Server {"$'\n'"  org.apache.zookeeper.server.auth.DigestLoginModule required$users;"$'\n};\n'
 }
 
-# set_client_address FILE ID_PATTERN: Netty cannot move its client port to another address, so a
-# server must start on the address that the next reconfiguration will list.
-set_client_address() {
-  local text
-  [[ -s $1 ]] || return 0
-  text=$(sed -E "s/^(server\.$2=[^;]*);.*/\1;$client_address/" "$1")
-  write_atomically "$1" "$text"$'\n' || refuse "cannot write $1: is the disk full or read-only?"
-}
-
-active_member_list() {
-  local line
-  while IFS= read -r line; do
-    [[ $line != dynamicConfigFile=* ]] || member_list=${line#*=}
-  done <"$config"
-}
-
-# A server that receives a member list with another client address loses its plaintext port until it
-# restarts. That happens if it joins with an empty disk during a change of the TLS mode.
-has_lost_client_port() {
-  local line
-  active_member_list
-  while IFS= read -r line || [[ -n $line ]]; do
-    [[ $line == "server.$ZK_SERVER_ID="* ]] || continue
-    line=${line#*;}
-    line=${line/localhost/127.0.0.1}
-    [[ ${line%%:*} == 127.0.0.1 && $ZK_TLS != only || ${line%%:*} != 127.0.0.1 && $ZK_TLS == only ]] && return 0
-  done <"$member_list"
-  return 1
-}
-
 watch_server() {
   while sleep "${ZK_RELOAD:-2}" && kill -0 $$ 2>/dev/null; do
     update_stores || :
-    if has_lost_client_port; then
-      printf 'the member list moved the client port of this server: restarting\n' >&2
-      kill -TERM $$
-      return
-    fi
   done
 }
 
-member_list=''
-active_member_list
-if [[ $member_list == *.dynamic ]]; then
-  set_client_address "$member_list" '[0-9]+'
-else
-  set_client_address "$member_list" "$ZK_SERVER_ID"
-fi
-set_client_address "$conf/zoo.cfg.dynamic.next" "$ZK_SERVER_ID"
-
-flags=-XX:InitialRAMPercentage=25.0
 if [[ -n ${ZK_SASL_USERS:-} ]]; then
   build_jaas_file || refuse "cannot write $stores/jaas.conf"
-  flags+=" -Djava.security.auth.login.config=$stores/jaas.conf -Dkubectl-zk.dollar=\$"
+  export SERVER_JVMFLAGS="-Djava.security.auth.login.config=$stores/jaas.conf -Dkubectl-zk.dollar=\$ ${SERVER_JVMFLAGS:-}"
 fi
 logback=$(<"$ZK_BASE/logback.xml") || refuse "no $ZK_BASE/logback.xml: is the ConfigMap complete?"
 write_atomically "$conf/logback.xml" "$logback"$'\n' ||
@@ -295,5 +248,5 @@ if [[ $ZK_QUORUM_TLS != off ]]; then
     refuse "Secret ${secrets[quorum]} has no usable certificate (${problems[quorum]:-cannot write $stores}): kubectl zk tls rotate issues one"
   watch_server 9>&- &
 fi
-export ZOOCFGDIR=$conf SERVER_JVMFLAGS="$flags ${SERVER_JVMFLAGS:-}"
+export ZOOCFGDIR=$conf
 exec zkServer.sh start-foreground "$config"
