@@ -31,7 +31,6 @@ use crate::error::Kind;
 use crate::plan::members::unfinished;
 use crate::plan::step::Step;
 use crate::poll;
-use crate::zookeeper::message::MembershipChange;
 use crate::zookeeper::message::Reconfig;
 
 /// The grace period in seconds for a server that is down. It has nothing to finish, because
@@ -92,8 +91,7 @@ pub(crate) async fn perform(
             via,
         } => {
             let joining = joining_entries(seen, join)?;
-            let leaving = leave.iter().copied().collect();
-            let change = incremental(seen, joining, leaving, *version);
+            let change = new_member_list(seen, joining, leave, *version)?;
             reconfig_and_write_barrier::reconfigure(context, seen, *via, &change, by).await
         }
         Step::Restate {
@@ -107,7 +105,7 @@ pub(crate) async fn perform(
                 return Ok(StepOutcome::Unconfirmed(why));
             }
             let joining = readdressed_entry(seen, *server)?;
-            let change = incremental(seen, joining, Vec::new(), *version);
+            let change = new_member_list(seen, joining, &BTreeSet::new(), *version)?;
             reconfig_and_write_barrier::reconfigure(context, seen, *via, &change, by).await
         }
         Step::Barrier { via } => reconfig_and_write_barrier::barrier(context, seen, *via, by).await,
@@ -345,19 +343,26 @@ pub(crate) fn outcome_of_intent_write(
     }
 }
 
-fn incremental(
+/// Builds the request that replaces the committed list of this version.
+pub(crate) fn new_member_list(
     seen: &Observed,
     joining: BTreeMap<ServerId, ServerLine>,
-    leaving: Vec<ServerId>,
+    leaving: &BTreeSet<ServerId>,
     version: u64,
-) -> Reconfig {
-    Reconfig {
-        change: MembershipChange::Incremental {
-            joining: client_addresses::restate(seen, joining, &leaving),
-            leaving,
-        },
-        expected_version: Some(version),
-    }
+) -> Result<Reconfig, Error> {
+    let committed = seen.committed().filter(|it| it.version == Some(version));
+    let committed = committed.ok_or_else(|| {
+        let text = format!("no server reports version {version:x} of the member list");
+        Error::new(Kind::Cluster, text)
+    })?;
+    let mut members = committed.servers.clone();
+    members.retain(|id, _| !leaving.contains(id));
+    members.extend(joining);
+    client_addresses::restate(seen, &mut members);
+    Ok(Reconfig {
+        members,
+        expected_version: version,
+    })
 }
 
 /// Builds member list entries. A joining server gets its Service's address, and an existing member

@@ -1,8 +1,8 @@
-//! Compares the client addresses in the member list with those on which the servers listen.
+//! Decides which lines of the member list have a client address.
 //!
-//! They differ during a migration to or from the TLS mode `only`. With Netty, a server loses its
-//! client port if a reconfiguration lists it with another address, so every reconfiguration in that
-//! time must restate all lines.
+//! Curator replaces its connection string with those addresses, so no line of a new ensemble has one.
+//! The line of an earlier ensemble's server keeps it until the upgrade, because the start script of an
+//! earlier release removes `clientPort` from `zoo.cfg`.
 
 use std::collections::BTreeMap;
 
@@ -12,50 +12,66 @@ use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::membership::ServerLine;
 use crate::ensemble::service_address_drift::is_loopback;
 
-/// Returns the TLS stage of a server's pod, or of its next pod.
-fn stage(seen: &Observed, id: ServerId) -> ClientTls {
+/// Returns the TLS mode whose address the line needs for the server's pod, or for its next pod.
+fn needed(seen: &Observed, id: ServerId) -> Option<ClientTls> {
     let member = seen.members.get(&id);
-    let running = member.and_then(|it| Some(it.pod.as_ref()?.security.tls));
-    let next = member.and_then(|it| Some(it.workload.as_ref()?.tls.clients));
-    running
-        .or(next)
-        .or(seen.ensemble().map(|it| it.security.tls))
-        .unwrap_or_default()
+    let running = member.and_then(|it| it.pod.as_ref());
+    let next = member.and_then(|it| it.workload.as_ref());
+    let (has_static_port, tls) = running
+        .map(|it| (it.security.has_static_port, it.security.tls))
+        .or(next.map(|it| (it.has_static_port, it.tls.clients)))
+        .or(seen
+            .ensemble()
+            .map(|it| (it.has_safeguards(), it.security.tls)))
+        .unwrap_or_default();
+    (!has_static_port).then_some(tls)
 }
 
 fn is_outdated(seen: &Observed, id: ServerId, line: &ServerLine) -> bool {
-    let host = line.client.as_ref().and_then(|it| it.rsplit_once(':'));
-    host.is_some_and(|(host, _)| is_loopback(host)) != (stage(seen, id) == ClientTls::Only)
+    let is_local = |it: &str| {
+        it.rsplit_once(':')
+            .is_some_and(|(host, _)| is_loopback(host))
+    };
+    line.client.as_deref().map(is_local) != needed(seen, id).map(|it| it == ClientTls::Only)
 }
 
-/// Whether any server's member list has a client address on which that member does not listen.
-pub(crate) fn are_outdated(seen: &Observed) -> bool {
+/// Returns the lines, in the list of any server, that a reconfiguration would change.
+pub(crate) fn outdated(seen: &Observed) -> impl Iterator<Item = &ServerLine> {
     let lists = seen.serving().filter_map(|(_, it)| it.config.as_ref());
-    // A sole member corrects its whole list when it starts.
-    let mut lines = lists
-        .filter(|it| 1 < it.servers.len())
-        .flat_map(|it| &it.servers);
-    lines.any(|(id, line)| is_outdated(seen, *id, line))
+    let lines = lists.flat_map(|it| &it.servers);
+    lines.filter_map(|(id, line)| is_outdated(seen, *id, line).then_some(line))
 }
 
-/// Completes the lines of an incremental reconfiguration, so that it moves no client port.
-pub(crate) fn restate(
-    seen: &Observed,
-    mut joining: BTreeMap<ServerId, ServerLine>,
-    leaving: &[ServerId],
-) -> BTreeMap<ServerId, ServerLine> {
-    if let Some(list) = seen.committed().filter(|_| are_outdated(seen)) {
-        for (id, line) in list.servers.iter().filter(|(id, _)| !leaving.contains(id)) {
-            joining.entry(*id).or_insert_with(|| line.clone());
-        }
+/// Gives each line the client address on which its server listens, or none.
+pub(crate) fn restate(seen: &Observed, lines: &mut BTreeMap<ServerId, ServerLine>) {
+    for (id, line) in lines
+        .iter_mut()
+        .filter(|(id, it)| is_outdated(seen, **id, it))
+    {
+        line.client = needed(seen, *id).map(ClientTls::client_address);
     }
-    for (id, line) in &mut joining {
-        if is_outdated(seen, *id, line) {
-            line.client = Some(stage(seen, *id).client_address());
-        }
-    }
-    joining
 }
 
 #[cfg(test)]
-mod tests;
+mod tests {
+    use super::*;
+
+    use crate::ensemble::observed::fixture;
+
+    #[test]
+    fn a_line_loses_its_address_only_once_its_server_has_another_source() {
+        let (mut seen, id) = (fixture::ensemble(3, 3), ServerId::any);
+        assert_eq!(outdated(&seen).count(), 0);
+        for member in seen.members.values_mut() {
+            member.workload.as_mut().unwrap().has_static_port = true;
+            let security = &mut member.pod.as_mut().unwrap().security;
+            security.has_static_port = member.id == id(1);
+            security.tls = ClientTls::Only;
+        }
+        seen.members.get_mut(&id(3)).unwrap().pod = None;
+        let mut lines = seen.committed().unwrap().servers.clone();
+        restate(&seen, &mut lines);
+        let addresses = Vec::from_iter(lines.values().map(|it| it.client.as_deref()));
+        assert_eq!(addresses, [None, Some("127.0.0.1:2181"), None]);
+    }
+}

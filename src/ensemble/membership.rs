@@ -187,28 +187,26 @@ impl ServerLine {
         format!("server.{id}={self}")
     }
 
-    /// Whether the lines differ at most in the listen address of the client port. A server changes that
-    /// in its own line when it starts in another TLS mode.
+    /// Whether the lines differ at most in the client address. A server changes that in its own line when it
+    /// starts in another TLS mode.
     pub(crate) fn is_equivalent(&self, other: &Self) -> bool {
-        let port_only = |line: &Self| Self {
-            client: line
-                .client
-                .as_ref()
-                .and_then(|it| it.rsplit(':').next())
-                .map(str::to_owned),
-            ..line.clone()
-        };
-        self == other || port_only(self) == port_only(other)
+        (&self.host, self.peer_port, self.election_port, self.role)
+            == (
+                &other.host,
+                other.peer_port,
+                other.election_port,
+                other.role,
+            )
     }
 
-    /// Creates a voter's line with the convention's ports.
+    /// Creates a voter's line with the convention's ports, and without a client address.
     pub(crate) fn with_default_ports(host: String) -> Self {
         Self {
             host,
             peer_port: PEER_PORT,
             election_port: ELECTION_PORT,
             role: Role::Participant,
-            client: Some(CLIENT_PORT.to_string()),
+            client: None,
         }
     }
 

@@ -366,6 +366,8 @@ pub(crate) struct Workload {
     pub(crate) service_links: bool,
     /// The TLS stage of the next pod.
     pub(crate) tls: TlsStage,
+    /// Whether the next pod takes its client port from `zoo.cfg`.
+    pub(crate) has_static_port: bool,
     /// The ConfigMaps that the pod needs in order to start.
     pub(crate) config_maps: Vec<String>,
     /// Required fields missing from the server container of a managed ensemble, such as

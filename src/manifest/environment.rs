@@ -21,6 +21,9 @@ pub(crate) const REQUIRE_AUTH_VARIABLE: &str = "ZK_REQUIRE_AUTH";
 /// Tells a pod whose script tests its Secrets from the pods of earlier releases.
 pub(crate) const TEST_SECRETS_VARIABLE: &str = "ZK_TEST_SECRETS";
 
+/// Marks a pod whose line in the member list has no client address. Its `zoo.cfg` has `clientPort`.
+pub(crate) const STATIC_PORT_VARIABLE: &str = "ZK_STATIC_CLIENT_PORT";
+
 /// Tells ZooKeeper's scripts where the start script writes `zoo.cfg`.
 pub(crate) const CONFIG_DIRECTORY_VARIABLE: &str = "ZOOCFGDIR";
 
@@ -45,6 +48,9 @@ pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) ->
         variable("JMXDISABLE", "true".to_owned()),
         variable("ZOO_LOG_DIR", "/logs".to_owned()),
     ];
+    if ensemble.has_safeguards() {
+        variables.push(variable(STATIC_PORT_VARIABLE, "true".to_owned()));
+    }
     let security = &ensemble.security;
     if security.needs_secrets() {
         variables.push(variable(TEST_SECRETS_VARIABLE, "true".to_owned()));

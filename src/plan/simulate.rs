@@ -1,7 +1,6 @@
 //! A simulated ensemble in which every step succeeds. `--dry-run` runs the real planners against
 //! it.
 
-use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::ensemble::Ensemble;
@@ -104,24 +103,18 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             seen.budget = Fact::Known(Some(kept));
         }
         Step::Start { servers } => servers.iter().for_each(|id| start(seen, *id)),
-        Step::Reconfigure { join, leave, .. } if join.is_empty() && leave.is_empty() => {
-            let lines = client_addresses::restate(seen, BTreeMap::new(), &[]);
-            change_list(seen, |list, _| list.servers.extend(lines));
+        Step::Reconfigure { join, leave, .. } => {
+            let before = seen.clone();
+            change_list(seen, |list, addresses| {
+                list.servers.retain(|id, _| !leave.contains(id));
+                for (id, role) in join {
+                    let line = list.servers.entry(*id);
+                    line.or_insert_with(|| ServerLine::with_default_ports(addresses(*id)))
+                        .role = *role;
+                }
+                client_addresses::restate(&before, &mut list.servers);
+            });
         }
-        Step::Reconfigure { join, leave, .. } => change_list(seen, |list, addresses| {
-            list.servers.retain(|id, _| !leave.contains(id));
-            for (id, role) in join {
-                let line = list.servers.remove(id);
-                let line = line.unwrap_or_else(|| ServerLine::with_default_ports(addresses(*id)));
-                list.servers.insert(
-                    *id,
-                    ServerLine {
-                        role: *role,
-                        ..line
-                    },
-                );
-            }
-        }),
         Step::Restate { server, .. } => change_list(seen, |list, addresses| {
             if let Some(line) = list.servers.get_mut(server) {
                 line.host = addresses(*server);
@@ -138,9 +131,9 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             let members = seen.members.values_mut();
             let back = members.filter(|member| same.contains(&member.id));
             back.for_each(revert_template);
-            let tls = seen
+            let (tls, has_static_port) = seen
                 .ensemble()
-                .map(|it| it.security.stage())
+                .map(|it| (it.security.stage(), it.has_safeguards()))
                 .unwrap_or_default();
             for workload in seen
                 .members
@@ -148,6 +141,7 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
                 .filter_map(|it| it.workload.as_mut())
             {
                 workload.tls = tls;
+                workload.has_static_port = has_static_port;
             }
         }
         Step::Restart { server, .. } | Step::Empty { server, .. } => {
@@ -220,6 +214,7 @@ fn recreate_pod(member: &mut Member) {
         };
         if let Some(workload) = &member.workload {
             pod.security.set_stage(workload.tls);
+            pod.security.has_static_port = workload.has_static_port;
         }
     }
 }

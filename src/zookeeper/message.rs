@@ -137,28 +137,12 @@ pub(crate) enum ZnodeKind {
     },
 }
 
-/// A reconfiguration request.
+/// A request that replaces the member list. An incremental one would need a client address in each line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reconfig {
-    /// The change to the member list.
-    pub(crate) change: MembershipChange,
-    /// The expected configuration version ([`Membership::version`]).
-    pub(crate) expected_version: Option<u64>,
-}
-
-/// A change to the member list.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum MembershipChange {
-    /// Adds, updates or removes individual servers.
-    Incremental {
-        /// The servers to add. An existing member's line is replaced.
-        joining: BTreeMap<ServerId, ServerLine>,
-        /// The servers to remove.
-        leaving: Vec<ServerId>,
-    },
-    /// Replaces the whole member list. The list's version is ignored.
-    #[cfg(test)]
-    Members(crate::ensemble::Membership),
+    pub(crate) members: BTreeMap<ServerId, ServerLine>,
+    /// The version of the list that it replaces.
+    pub(crate) expected_version: u64,
 }
 
 impl Request<'_> {
@@ -250,39 +234,15 @@ impl CreateMode {
 }
 
 impl Reconfig {
-    /// An absent list is null rather than empty. The server uses that to distinguish incremental
-    /// from full reconfiguration.
+    /// The lists of joining and leaving servers are null.
     fn encode<'e>(&self, encoder: &'e mut Encoder) -> &'e mut Encoder {
-        let version = self.expected_version.map_or(-1, u64::cast_signed);
-        let [joining, leaving, members] = self.change.texts();
+        let lines = Vec::from_iter(self.members.iter().map(|(id, line)| line.with_id(*id)));
         encoder
-            .ustring(joining.as_deref())
-            .ustring(leaving.as_deref())
-            .ustring(members.as_deref())
-            .long(version)
+            .ustring(None)
+            .ustring(None)
+            .ustring(Some(&lines.join(",")))
+            .long(self.expected_version.cast_signed())
     }
-}
-
-impl MembershipChange {
-    /// Returns the joining, leaving and full member lists.
-    fn texts(&self) -> [Option<String>; 3] {
-        match self {
-            Self::Incremental { joining, leaving } => {
-                [comma_list(lines(joining)), comma_list(leaving), None]
-            }
-            #[cfg(test)]
-            Self::Members(membership) => [None, None, comma_list(lines(&membership.servers))],
-        }
-    }
-}
-
-fn lines(servers: &BTreeMap<ServerId, ServerLine>) -> impl Iterator<Item = String> {
-    servers.iter().map(|(id, line)| line.with_id(*id))
-}
-
-fn comma_list<T: ToString>(items: impl IntoIterator<Item = T>) -> Option<String> {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    (!items.is_empty()).then(|| items.join(","))
 }
 
 /// The first message on a connection, which has no xid.

@@ -29,6 +29,8 @@ pub(crate) struct ServerSecurity {
     /// Whether the pod normalises and tests its Secrets before the server loads them. The pods of
     /// earlier releases do not.
     pub(crate) tests_secrets: bool,
+    /// Whether the server takes its client port from `zoo.cfg`, and none from the member list.
+    pub(crate) has_static_port: bool,
     /// The password revision of each SASL user.
     pub(crate) sasl_users: BTreeMap<String, u32>,
     pub(crate) has_sasl: bool,

@@ -614,16 +614,17 @@ fn old_ca(seen: &Observed) -> Vec<Case> {
 pub(super) const CLIENT_ADDRESSES: Rule = Rule {
     id: "client-addresses",
     severity: Severity::Warning,
-    fine: "the member list has the client addresses of the TLS mode",
+    fine: "the member list has no outdated client address",
     sees: &[Source::Intent, Source::Members],
     check: outdated_client_addresses,
 };
 
 fn outdated_client_addresses(seen: &Observed) -> Vec<Case> {
-    let is_outdated =
-        seen.ensemble().is_some() && !seen.updating && client_addresses::are_outdated(seen);
+    let is_outdated = seen.ensemble().is_some()
+        && !seen.updating
+        && client_addresses::outdated(seen).any(|it| it.client.is_some());
     let case = || {
-        Case::new("the member list has the client addresses of another TLS mode").with_fix(
+        Case::new("the member list has outdated client addresses, which Curator follows").with_fix(
             in_namespace(seen, &command!("kubectl zk update {}", seen.name)),
         )
     };

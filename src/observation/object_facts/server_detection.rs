@@ -15,6 +15,7 @@ use crate::manifest::environment::NAME_VARIABLE;
 use crate::manifest::environment::QUORUM_TLS_VARIABLE;
 use crate::manifest::environment::REQUIRE_AUTH_VARIABLE;
 use crate::manifest::environment::SASL_VARIABLE;
+use crate::manifest::environment::STATIC_PORT_VARIABLE;
 use crate::manifest::environment::TEST_SECRETS_VARIABLE;
 use crate::manifest::environment::TLS_VARIABLE;
 
@@ -133,6 +134,7 @@ pub(crate) fn security(container: &Container) -> ServerSecurity {
         ensemble: Some(ensemble),
         tls: stage.clients,
         quorum_tls: stage.quorum,
+        has_static_port: value(STATIC_PORT_VARIABLE).is_some(),
         tests_secrets: value(TEST_SECRETS_VARIABLE).is_some(),
         sasl_users: value(SASL_VARIABLE)
             .unwrap_or_default()

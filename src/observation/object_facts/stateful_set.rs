@@ -34,6 +34,10 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
         |status: &StatefulSetStatus| set.metadata.generation <= status.observed_generation;
     let is_ours = label(&set.metadata, labels::MANAGED_BY) == Some(labels::MANAGER);
     let ours = template(set).and_then(server).filter(|_| is_ours);
+    let security = template(set)
+        .and_then(server)
+        .map(server_detection::security)
+        .unwrap_or_default();
     observed::Workload {
         name: set.metadata.name.clone().unwrap_or_default(),
         uid: set.metadata.uid.clone().unwrap_or_default(),
@@ -43,10 +47,8 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
             .filter(|it| is_newest(it))
             .and_then(|status| status.update_revision.clone()),
         failed_create: None,
-        tls: template(set)
-            .and_then(server)
-            .map(|it| server_detection::security(it).stage())
-            .unwrap_or_default(),
+        tls: security.stage(),
+        has_static_port: security.has_static_port,
         unlabelled: false,
         marked: restart_annotation(set).as_deref().and_then(parse_timestamp),
         mark: restart_annotation(set),

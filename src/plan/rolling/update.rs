@@ -170,11 +170,9 @@ pub(crate) fn left(seen: &Observed, templates: &BTreeSet<ServerId>) -> BTreeSet<
     seen.members.keys().copied().filter(stays).collect()
 }
 
-/// Lists every server with the client address on which it has restarted.
+/// Adapts the client addresses in the member list to the servers that have restarted.
 fn restate_client_addresses(seen: &Observed) -> Option<Next> {
-    if !client_addresses::are_outdated(seen) {
-        return None;
-    }
+    client_addresses::outdated(seen).next()?;
     let via = match seen.verify() {
         Ok(leader) => leader,
         Err(why) => return Some(Next::Wait(Reason::Quorum(why))),

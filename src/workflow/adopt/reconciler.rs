@@ -44,8 +44,6 @@ use crate::poll::Pace;
 use crate::ui::Progress;
 use crate::workflow::adopt::long_steps;
 use crate::workflow::adopt::options::AdoptOptions;
-use crate::zookeeper::message::MembershipChange;
-use crate::zookeeper::message::Reconfig;
 
 /// The age above which an observation is too old to base a reconfiguration on.
 const MAX_OBSERVATION_AGE: Duration = Duration::from_secs(9);
@@ -405,10 +403,13 @@ impl AdoptReconciler<'_> {
             .iter()
             .map(|id| (ServerId::any(*id), Role::Participant))
             .collect();
-        let change = MembershipChange::Incremental {
-            joining: executor::joining_entries(seen, &join)?,
-            leaving: leave.iter().copied().map(ServerId::any).collect(),
-        };
+        let leaving = leave.iter().copied().map(ServerId::any).collect();
+        let request = executor::new_member_list(
+            seen,
+            executor::joining_entries(seen, &join)?,
+            &leaving,
+            version,
+        )?;
         if let Err(fault) = cluster
             .gate_source(adoption, true, self.lease.fence_token(&id))
             .await
@@ -416,10 +417,6 @@ impl AdoptReconciler<'_> {
             return executor::outcome_of(Err(fault));
         }
         // The old leader trusts the new server that has checked the superuser's password.
-        let request = Reconfig {
-            change,
-            expected_version: Some(version),
-        };
         let outcome = reconfig_and_write_barrier::reconfigure(
             self.context,
             seen,

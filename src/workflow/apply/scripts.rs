@@ -40,6 +40,15 @@ pub(super) async fn to_keep(
     else {
         return Ok(None);
     };
+    // A start script that removes `clientPort` would leave such a server without a client port.
+    let mut lines = seen
+        .committed()
+        .into_iter()
+        .flat_map(|it| it.servers.values());
+    let has_static_port = files.values().any(|it| it.contains("clientPortAddress="));
+    if !has_static_port && (desired.has_safeguards() || lines.any(|it| it.client.is_none())) {
+        return Ok(None);
+    }
     let without = |has: fn(&Launch) -> bool| {
         let lacks = |id: &ServerId| launch(seen, *id).is_some_and(|it| !has(it));
         names.keys().copied().filter(lacks).collect()

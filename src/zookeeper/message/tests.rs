@@ -1,7 +1,6 @@
 //! Tests the encoding of requests, and the decoding of recorded replies.
 
 use super::*;
-use crate::ensemble::Membership;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Malformed;
@@ -132,49 +131,20 @@ fn requests_have_the_fields_that_servers_read() {
     }
 }
 
-#[track_caller]
-fn reconfig(change: MembershipChange, expected_version: Option<u64>) -> ([Option<String>; 3], i64) {
+#[test]
+fn reconfig_sends_the_whole_list_and_its_expected_version() {
+    let line: ServerLine = "h:2888:3888".parse().unwrap();
     let reconfig = Reconfig {
-        change,
-        expected_version,
+        members: BTreeMap::from([(id(4), line.clone()), (id(5), line)]),
+        expected_version: 0x1_0000_0010,
     };
     let bytes = fields(Request::Reconfig(&reconfig), 16);
     let mut decoder = Decoder::new(&bytes);
-    let texts = [(); 3].map(|()| decoder.ustring().unwrap().map(str::to_owned));
-    let version = decoder.long().unwrap();
+    let texts = [(); 3].map(|()| decoder.ustring().unwrap());
+    let list = "server.4=h:2888:3888:participant,server.5=h:2888:3888:participant";
+    assert_eq!(texts, [None, None, Some(list)]);
+    assert_eq!(decoder.long().unwrap(), 0x1_0000_0010);
     assert!(decoder.is_empty());
-    (texts, version)
-}
-
-#[test]
-fn reconfig_says_null_where_nothing_is_meant() {
-    let text = |text: &str| Some(text.to_owned());
-    let line: ServerLine = "h:2888:3888;2181".parse().unwrap();
-    let joining = BTreeMap::from([(id(4), line.clone()), (id(5), line.clone())]);
-    let joined = "server.4=h:2888:3888:participant;2181,server.5=h:2888:3888:participant;2181";
-    let change = MembershipChange::Incremental {
-        joining,
-        leaving: vec![],
-    };
-    assert_eq!(
-        reconfig(change, Some(0x1_0000_0010)),
-        ([text(joined), None, None], 0x1_0000_0010)
-    );
-    let change = MembershipChange::Incremental {
-        joining: BTreeMap::new(),
-        leaving: vec![id(2), id(3)],
-    };
-    assert_eq!(reconfig(change, None), ([None, text("2,3"), None], -1));
-    let membership = Membership {
-        version: Some(9),
-        servers: BTreeMap::from([(id(4), line)]),
-        ..Membership::default()
-    };
-    let members = text("server.4=h:2888:3888:participant;2181");
-    assert_eq!(
-        reconfig(MembershipChange::Members(membership), None),
-        ([None, None, members], -1)
-    );
 }
 
 #[test]

@@ -1,8 +1,6 @@
 //! Tests sessions against mock servers.
 
 use super::*;
-use crate::ensemble::ServerId;
-use crate::zookeeper::message::MembershipChange;
 use crate::zookeeper::message::Reconfig;
 use crate::zookeeper::message::stat_and_acl::SessionPassword;
 use proptest::prelude::*;
@@ -109,15 +107,10 @@ async fn a_whole_session() {
     assert!(matches!(missing, SessionError::Server(Code::NoNode)));
     session.ping().await.unwrap();
     assert_eq!(session.exists("/nosuch").await.unwrap(), None);
-    let leaving = vec![ServerId::try_from(3).unwrap()];
-    let change = MembershipChange::Incremental {
-        joining: BTreeMap::new(),
-        leaving,
-    };
     let membership = session
         .reconfig(&Reconfig {
-            change,
-            expected_version: None,
+            members: BTreeMap::new(),
+            expected_version: 0,
         })
         .await
         .unwrap();

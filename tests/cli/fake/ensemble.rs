@@ -78,6 +78,7 @@ struct Inner {
     sasl: SaslState,
     /// The member list, if reconfiguration is simulated.
     members: Option<Members>,
+    has_static_port: BTreeMap<u8, bool>,
     /// The running servers, if `members` is set.
     running: BTreeSet<u8>,
     filler: FakeHelperPod,
@@ -132,7 +133,10 @@ impl FakeServers {
             ("secrets", _) => drop(inner.tls.secrets.insert(name.clone(), object.clone())),
             ("pods", Ok(id)) if name.starts_with("zk-server-") => {
                 let stage = inner.tls.start(id, object);
+                let has_static_port = object["spec"].to_string().contains("ZK_STATIC_CLIENT_PORT");
+                inner.has_static_port.insert(id, has_static_port);
                 if let Some(members) = &mut inner.members {
+                    members.start(id, has_static_port);
                     members.listens_on_loopback.insert(id, stage == "only");
                 }
             }
@@ -189,9 +193,18 @@ impl FakeServers {
         }
     }
 
+    /// Returns the member list of server 1.
+    pub(crate) fn member_list(&self) -> String {
+        self.server("zk-server-1-0").lines.unwrap()
+    }
+
     /// Sets the member list and enables reconfiguration.
-    pub(crate) fn set_members(&self, members: Members) {
-        self.0.lock().unwrap().members = Some(members);
+    pub(crate) fn set_members(&self, mut members: Members) {
+        let inner = &mut *self.0.lock().unwrap();
+        for (id, has_static_port) in &inner.has_static_port {
+            members.start(*id, *has_static_port);
+        }
+        inner.members = Some(members);
     }
 
     /// Gives access to the member list.
@@ -257,7 +270,8 @@ impl FakeServers {
     /// election.
     fn question(&self, pod: &str, word: &str) -> Server {
         self.0.lock().unwrap().note(format!("{pod} {word}"));
-        let server = self.server(pod);
+        let mut server = self.server(pod);
+        server.has_static_port = self.0.lock().unwrap().has_static_port.clone();
         if let (Behaviour::Electing(left), "srvr") = (server.behaviour, word) {
             let next = match left {
                 0 | 1 => Behaviour::Serves,

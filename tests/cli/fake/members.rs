@@ -24,6 +24,9 @@ pub(crate) struct Members {
     pub(crate) drops_answer: bool,
     /// The members whose line has the loopback address as its client address.
     pub(crate) listed_on_loopback: BTreeSet<u8>,
+    pub(crate) listed_without_address: BTreeSet<u8>,
+    /// Whether the pod of each server says that `zoo.cfg` has its client port.
+    pub(crate) has_static_port: BTreeMap<u8, bool>,
     /// Whether each server listens only on that address.
     pub(crate) listens_on_loopback: BTreeMap<u8, bool>,
     /// Whether a reconfiguration listed a server with an address on which it does not listen.
@@ -44,26 +47,25 @@ impl Members {
             refusals: Vec::new(),
             drops_answer: false,
             listed_on_loopback: BTreeSet::new(),
+            listed_without_address: BTreeSet::new(),
+            has_static_port: BTreeMap::new(),
             listens_on_loopback: BTreeMap::new(),
             has_moved_a_port: false,
             movable: BTreeMap::new(),
         }
     }
 
-    /// Applies `JOINING|LEAVING|VERSION`. Returns the new list or ZooKeeper's error code.
+    /// Applies `LIST|VERSION`. Returns the new list or ZooKeeper's error code.
     pub(crate) fn reconfigure(&mut self, change: &str) -> Result<String, i32> {
-        let mut parts = change.split('|');
-        let [joining, leaving, version] = [(); 3].map(|()| parts.next().unwrap());
+        let (list, version) = change.split_once('|').unwrap();
         if !self.refusals.is_empty() {
             return Err(self.refusals.remove(0));
         }
         if version.parse() != Ok(self.version) {
             return Err(BAD_VERSION);
         }
-        for id in leaving.split(',').filter_map(|id| id.parse().ok()) {
-            self.votes.remove(&id);
-        }
-        for line in joining.split(',').filter(|line| !line.is_empty()) {
+        self.votes.clear();
+        for line in list.split(',') {
             let (id, rest) = line
                 .strip_prefix("server.")
                 .unwrap()
@@ -74,6 +76,13 @@ impl Members {
             if let Some(address) = self.movable.get_mut(&id) {
                 rest.split_once(':').unwrap().0.clone_into(address);
             }
+            self.listed_without_address.remove(&id);
+            self.listed_without_address
+                .extend((!rest.contains(';')).then_some(id));
+            assert!(
+                rest.contains(';') || self.has_static_port.get(&id) != Some(&false),
+                "server {id} would lose its client port"
+            );
             self.listed_on_loopback.remove(&id);
             self.listed_on_loopback
                 .extend(rest.contains(";127.0.0.1:").then_some(id));
@@ -81,12 +90,20 @@ impl Members {
         self.has_moved_a_port |= self
             .votes
             .keys()
+            .filter(|id| !self.listed_without_address.contains(id))
             .any(|id| self.is_on_loopback(*id, Some(*id)) != self.is_on_loopback(*id, None));
         self.version += 1;
         if self.votes.get(&self.leader) != Some(&true) {
             self.leader = *self.votes.iter().find(|(_, votes)| **votes).unwrap().0;
         }
         Ok(self.lines())
+    }
+
+    /// Records a new pod. A server's first pod decides the form of its line.
+    pub(crate) fn start(&mut self, id: u8, has_static_port: bool) {
+        if self.has_static_port.insert(id, has_static_port).is_none() && has_static_port {
+            self.listed_without_address.insert(id);
+        }
     }
 
     /// The list in ZooKeeper's format.
@@ -108,14 +125,16 @@ impl Members {
         let mut text = String::new();
         for (id, votes) in &self.votes {
             let role = if *votes { "participant" } else { "observer" };
-            let host = if self.is_on_loopback(*id, server) {
-                "127.0.0.1:"
-            } else {
+            let client = if self.listed_without_address.contains(id) {
                 ""
+            } else if self.is_on_loopback(*id, server) {
+                ";127.0.0.1:2181"
+            } else {
+                ";2181"
             };
             let fixed = format!("10.96.0.{id}");
             let address = self.movable.get(id).unwrap_or(&fixed);
-            let _ = writeln!(text, "server.{id}={address}:2888:3888:{role};{host}2181");
+            let _ = writeln!(text, "server.{id}={address}:2888:3888:{role}{client}");
         }
         text + &format!("version={:x}", self.version)
     }

@@ -12,7 +12,7 @@ pub(crate) struct Request {
     pub(crate) xid: i32,
     pub(crate) opcode: i32,
     pub(crate) kind: &'static str,
-    /// For a `reconfig`, this is `JOINING|LEAVING|VERSION`.
+    /// For a `reconfig`, this is `LIST|VERSION`.
     pub(crate) path: String,
     pub(crate) data: Option<Vec<u8>>,
     pub(crate) acl: Vec<Acl>,
@@ -97,8 +97,9 @@ impl Request {
                 }
             }
             "change" => {
-                let (joining, leaving, _) = (string(fields)?, string(fields)?, string(fields)?);
-                self.path = format!("{joining}|{leaving}|{}", fields.long()?);
+                let (joining, leaving, list) = (string(fields)?, string(fields)?, string(fields)?);
+                assert_eq!(joining + &leaving, "", "a reconfiguration is incremental");
+                self.path = format!("{list}|{}", fields.long()?);
             }
             other => panic!("no request has the field {other}"),
         }

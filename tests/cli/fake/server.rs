@@ -1,5 +1,6 @@
 //! The state and settings of one fake ZooKeeper server.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::fake::ensemble::Behaviour;
@@ -61,6 +62,8 @@ pub(crate) struct Server {
     pub(crate) tail: &'static str,
     /// An explicit member list, overriding `voters`.
     pub(crate) lines: Option<String>,
+    /// Without `lines`, the line of each of these servers has no client address.
+    pub(crate) has_static_port: BTreeMap<u8, bool>,
     /// Whether it only observes.
     pub(crate) observes: bool,
     /// How many servers follow it without being on the list.
@@ -93,6 +96,7 @@ impl Server {
             sends: SnapshotSupport::Stream,
             tail: "",
             lines: None,
+            has_static_port: BTreeMap::new(),
             observes: false,
             outside: 0,
             garbage: None,

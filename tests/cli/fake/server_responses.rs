@@ -125,7 +125,15 @@ fn conf(server: &Server, recorded: &str) -> String {
         return text.replace("serverId=", &format!("{id}other=")) + lines;
     }
     for id in 1..=server.voters {
-        let _ = writeln!(text, "server.{id}=10.96.0.{id}:2888:3888:participant;2181");
+        let client = if server.has_static_port.get(&id) == Some(&true) {
+            ""
+        } else {
+            ";2181"
+        };
+        let _ = writeln!(
+            text,
+            "server.{id}=10.96.0.{id}:2888:3888:participant{client}"
+        );
     }
     text + "version=" + VERSION
 }

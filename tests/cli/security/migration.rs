@@ -33,8 +33,9 @@ async fn assert_arrived(world: &World, mode: &str, when: &str) {
         assert!(!members.has_moved_a_port, "{when}");
         for id in members.votes.keys() {
             assert_eq!(
-                members.listed_on_loopback.contains(id),
-                mode == "only",
+                members.listed_on_loopback.contains(id)
+                    && !members.listed_without_address.contains(id),
+                mode == "only" && !members.has_static_port[id],
                 "{when}"
             );
         }

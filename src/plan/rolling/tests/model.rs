@@ -256,7 +256,15 @@ fn list(servers: &Servers) -> Membership {
         let host = address(*id);
         let role: Role = server.role;
         let line = ServerLine::with_default_ports(host);
-        (*id, ServerLine { role, ..line })
+        let client = Some("2181".to_owned());
+        (
+            *id,
+            ServerLine {
+                role,
+                client,
+                ..line
+            },
+        )
     };
     Membership {
         version: Some(0x1_0000_0000),
