@@ -18,6 +18,7 @@ pub(crate) mod quantity;
 pub(crate) mod recommended;
 pub(crate) mod recorded_defaults;
 pub(crate) mod roles;
+pub(crate) mod safeguards;
 pub(crate) mod security_settings;
 pub(crate) mod service;
 pub(crate) mod setting;

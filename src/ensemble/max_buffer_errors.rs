@@ -55,6 +55,11 @@ pub(crate) fn raised_jvm_flags(current: &str, length: u32) -> String {
     flags.join(" ")
 }
 
+/// Returns the size of the largest request that servers with these JVM flags accept.
+pub(crate) fn request_limit(flags: &str) -> u32 {
+    from_jvm_flags(flags).unwrap_or(DEFAULT)
+}
+
 /// Returns the limit that the JVM flags set, if any.
 pub(crate) fn from_jvm_flags(flags: &str) -> Option<u32> {
     let flags = flags.split_whitespace();

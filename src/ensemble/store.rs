@@ -29,12 +29,15 @@ pub(crate) const INTENT: &str = "ensemble.json";
 /// The key of the intent before the last `update`, which `--undo` goes back to.
 pub(crate) const BEFORE: &str = "before.json";
 
-/// The newest format of settings. Format 2 is unknown to 0.1.2 and earlier releases.
-pub(crate) const FORMAT: u32 = 2;
+/// The newest format of settings. 0.1.2 and earlier releases know only format 1.
+pub(crate) const FORMAT: u32 = 3;
 
 /// Returns the oldest format that can hold these settings. A job whose plugin does not know it can
 /// neither read them nor back the ensemble up.
 pub(crate) fn format(ensemble: &Ensemble) -> u32 {
+    if ensemble.has_safeguards() {
+        return 3;
+    }
     let stages = [ensemble.security.stage(), ensemble.security.final_stage()];
     let is_new = ensemble.is_protected()
         || stages.iter().any(|it| it.words().1.is_some())

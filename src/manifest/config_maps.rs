@@ -191,7 +191,9 @@ mod tests {
 
     #[test]
     fn the_image_has_the_same_defaults() {
-        assert_eq!(zoo_cfg(&ensemble()), include_str!("../../image/zoo.cfg"));
+        let mut ensemble = ensemble();
+        ensemble.defaults.safeguards = true;
+        assert_eq!(zoo_cfg(&ensemble), include_str!("../../image/zoo.cfg"));
     }
 
     #[test]

@@ -11,6 +11,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
+use crate::ensemble::settings::servers::default_storage;
 
 /// The data key, which is also the name of the mounted file.
 pub(crate) const ADDRESSES: &str = "addresses";
@@ -22,10 +23,19 @@ const NAMESPACE: &str = "ZK_NAMESPACE=";
 /// The address of each server's peer Service.
 pub(crate) type Addresses = BTreeMap<ServerId, String>;
 
-/// Builds the ConfigMap with the namespace and the convention's variables, one per line.
+/// Builds the ConfigMap with the namespace, the size of a disk and the convention's variables, one per
+/// line. A running server sees a new size.
 pub(crate) fn config_map(ensemble: &Ensemble, namespace: &str, addresses: &Addresses) -> ConfigMap {
     let name = &ensemble.name;
     let mut text = format!("{NAMESPACE}{namespace}\n");
+    if ensemble.purges_by_age() {
+        // Ephemeral servers share the disk of their node, so they keep to the size of a default claim.
+        let size = ensemble
+            .disk_size()
+            .cloned()
+            .unwrap_or_else(default_storage);
+        let _ = writeln!(text, "ZK_VOLUME_KIB={}", size.units() >> 10);
+    }
     for (id, host) in addresses {
         let _ = writeln!(text, "ZK_PEER_{id}_SERVICE_HOST={host}");
         let _ = writeln!(text, "ZK_PEER_{id}_SERVICE_PORT={PEER_PORT}");

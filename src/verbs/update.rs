@@ -66,7 +66,7 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
     let first = require_managed(context, &args.name, "update").await?;
     let mut desired = desired_ensemble(context, &args, &first).await?;
     let is_changed = first.ensemble() != Some(&desired);
-    let is_due = !desired.is_protected() && has_only_a_name(&args);
+    let is_due = desired.needs_upgrade() && has_only_a_name(&args);
     let upgrades = is_due && is_at_rest(&first);
     if upgrades {
         desired = protect(desired)?;

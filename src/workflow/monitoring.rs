@@ -24,8 +24,7 @@ pub(crate) fn alert_target<'a>(
         name: ensemble.name.as_str(),
         certificate_expiry,
         init_timeout: ensemble.init_timeout(),
-        max_buffer: max_buffer_errors::from_jvm_flags(&ensemble.jvm_flags)
-            .unwrap_or(max_buffer_errors::DEFAULT),
+        max_buffer: max_buffer_errors::request_limit(&ensemble.jvm_flags),
     }
 }
 

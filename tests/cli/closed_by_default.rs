@@ -16,7 +16,7 @@ fn object(world: &World, resource: &str, name: &str) -> Value {
 }
 
 /// The `zoo.cfg` in the pod template of server 1.
-fn zoo_cfg(world: &World) -> String {
+pub(crate) fn zoo_cfg(world: &World) -> String {
     let set = object(world, "statefulsets", "zk-server-1");
     let volumes = set["spec"]["template"]["spec"]["volumes"].as_array();
     let mut maps = volumes
@@ -33,7 +33,7 @@ fn acl(world: &World, path: &str) -> String {
 }
 
 #[track_caller]
-fn assert_says(outcome: &Outcome, text: &str) {
+pub(crate) fn assert_says(outcome: &Outcome, text: &str) {
     let output = format!("{} {}", outcome.stdout, outcome.stderr);
     let words: Vec<&str> = output.split_whitespace().collect();
     assert!(words.join(" ").contains(text), "{text}: {outcome}");

@@ -42,6 +42,7 @@ mod rbac;
 mod report;
 mod restore;
 mod rolling;
+mod safeguards;
 #[path = "../../src/sample.rs"]
 mod sample;
 mod scale;

@@ -28,7 +28,8 @@ pub(super) fn is_needless(key: &str, image: &str) -> bool {
 }
 
 impl Ensemble {
-    /// Returns these settings with TLS between the servers, and without the commands that bypass ACLs.
+    /// Returns these settings with TLS between the servers and the safeguards, and without the commands
+    /// that bypass ACLs.
     #[must_use]
     pub(crate) fn protected(mut self) -> Self {
         if !self.has_own_quorum_tls() {
@@ -36,12 +37,18 @@ impl Ensemble {
         }
         let settings = SETTINGS.map(|(key, value)| (key.to_owned(), value.to_owned()));
         self.defaults.config.extend(settings);
+        self.defaults.safeguards = true;
         self
     }
 
     /// Whether the ensemble was created with the protections, or has been updated to them.
     pub(crate) fn is_protected(&self) -> bool {
         self.defaults.config.contains_key(WHITELIST) && self.has_quorum_tls()
+    }
+
+    /// Whether a plain `update` has anything to add.
+    pub(crate) fn needs_upgrade(&self) -> bool {
+        !(self.is_protected() && self.has_safeguards())
     }
 
     /// Returns the words of the user's own whitelist that show sessions or paths to every client.

@@ -71,6 +71,7 @@ impl Ensemble {
                 .map(|(key, value)| (key.to_owned(), value.to_owned()))
                 .into(),
             least_init_millis: None,
+            safeguards: true,
         };
         ensemble
     }
@@ -99,7 +100,9 @@ impl Ensemble {
             config.insert(METRICS_PROVIDER.to_owned(), BUILT_IN_PROVIDER.to_owned());
         }
         config.extend(self.config.clone());
-        setting::effective(&config)
+        let mut config = setting::effective(&config);
+        self.add_safeguards(&mut config);
+        config
     }
 
     /// Whether the servers run the Prometheus provider.

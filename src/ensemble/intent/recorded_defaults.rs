@@ -18,6 +18,10 @@ pub(crate) struct RecordedDefaults {
     /// The time that `initLimit` gave an adopted or restored ensemble. No default gives less.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) least_init_millis: Option<u64>,
+    /// Whether `intent::safeguards` applies, and the member list has no client addresses. An earlier
+    /// plugin refuses this field, as it must: its start script needs those addresses.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) safeguards: bool,
 }
 
 impl RecordedDefaults {

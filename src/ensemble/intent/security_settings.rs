@@ -177,7 +177,7 @@ impl SecuritySettings {
             set("secureClientPort", &TLS_CLIENT_PORT);
             set("ssl.clientAuth", &"want");
             set("client.certReload", &true);
-            // Curator's ensemble tracker sends TLS clients to the port in the member list.
+            // A Curator client that has followed an earlier member list uses TLS on this port until it restarts.
             set("client.portUnification", &(self.tls != ClientTls::Only));
         }
         if self.quorum_tls.is_on() {

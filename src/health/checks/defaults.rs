@@ -76,7 +76,7 @@ fn missing_protection(seen: &Observed) -> Vec<Case> {
     let Some(ensemble) = seen.ensemble().filter(|_| !is_busy) else {
         return Vec::new();
     };
-    if ensemble.is_protected() {
+    if !ensemble.needs_upgrade() {
         let words = ensemble.revealing_words();
         let what = format!(
             "{WHITELIST} has {}, so every client can see sessions and paths",
@@ -85,14 +85,16 @@ fn missing_protection(seen: &Observed) -> Vec<Case> {
         let case = Case::new(what).with_fix(seen.advice(&CONFIG.remove_entry(WHITELIST)));
         return Vec::from_iter((!words.is_empty()).then_some(case));
     }
+    let (is_open, is_fragile) = (!ensemble.is_protected(), !ensemble.has_safeguards());
     let missing = [
         (!ensemble.has_quorum_tls()).then_some("TLS between its servers"),
-        Some("closed ACLs on the root and the quotas"),
-        Some("a client port that hides sessions and paths"),
-        ensemble
-            .admitted_clients()
-            .is_none()
+        is_open.then_some("closed ACLs on the root and the quotas"),
+        is_open.then_some("a client port that hides sessions and paths"),
+        (is_open && ensemble.admitted_clients().is_none())
             .then_some("a NetworkPolicy that restricts its clients"),
+        is_fragile.then_some("room for large transactions"),
+        is_fragile.then_some("a member list that Curator ignores"),
+        is_fragile.then_some("a day of history"),
     ];
     let what = format!(
         "the ensemble lacks protections of a new one: {}",

@@ -43,6 +43,12 @@ const ZNODE_BYTES: u128 = 76;
 /// The approximate bytes of a log entry beside its path and data.
 const TRANSACTION_BYTES: u128 = 100;
 
+/// ZooKeeper's default for `snapSizeLimitInKb`.
+const MAX_LOG_KIB: u128 = 4 << 20;
+
+/// The size of a volume as a multiple of `snapSizeLimitInKb`, as in `start.sh`.
+const LOGS_PER_VOLUME: u128 = 16;
+
 /// Writes are averaged over at least this many seconds, so that a burst is not taken for the rate.
 const MIN_WINDOW_SECONDS: u128 = 600;
 
@@ -78,12 +84,17 @@ impl Retention {
                 u32::try_from(it.max(0)).unwrap_or(u32::MAX).into()
             })
         };
+        // The start script purges at once, and gives up history when the space runs short.
+        let volume = ensemble.disk_size().filter(|_| ensemble.purges_by_age());
+        let log_limit = volume.map_or(MAX_LOG_KIB, |it| {
+            (it.units().unsigned_abs() >> 10) / LOGS_PER_VOLUME
+        });
         // A server picks a random threshold between half of each limit and all of it.
         Self {
-            purge_seconds: number("autopurge.purgeInterval", 0) * 3600,
+            purge_seconds: volume.map_or(number("autopurge.purgeInterval", 0) * 3600, |_| 1),
             snapshots: number("autopurge.snapRetainCount", 3).max(3),
             log_transactions: number("snapCount", 100_000).max(2) * 3 / 4,
-            log_bytes: match number("snapSizeLimitInKb", 4 << 20) {
+            log_bytes: match number("snapSizeLimitInKb", log_limit.min(MAX_LOG_KIB)) {
                 0 => u128::MAX,
                 limit => (limit << 10) * 3 / 4,
             },
@@ -105,11 +116,11 @@ impl Forecast {
         Self::with_transactions(seen, seen.leader()?.1.zxid.counter().into())
     }
 
-    /// Ignores the writes until their mean covers a purge interval, because they may be a bulk
+    /// Ignores the writes until their mean covers a purge interval and an hour, because they may be a bulk
     /// import, and an expanded disk cannot shrink.
     fn for_sizing(seen: &Observed) -> Option<Self> {
         let uptime = seen.leader()?.1.monitor.as_ref()?.uptime?;
-        if u128::from(uptime / 1000) < Retention::of(seen.ensemble()?)?.purge_seconds {
+        if u128::from(uptime / 1000) < Retention::of(seen.ensemble()?)?.purge_seconds.max(3600) {
             Self::with_transactions(seen, 0)
         } else {
             Self::of(seen)
@@ -173,7 +184,11 @@ pub(crate) fn smallest_disk(seen: &Observed, wanted: &Ensemble) -> Option<(i128,
         snapshot_size: answers().filter_map(snapshot_size).max()?,
         logs: retention.preallocated_bytes,
     };
-    let used = answers().filter_map(|it| it.monitor.as_ref()?.disk).max();
+    // A history that is kept by age yields to a smaller disk.
+    let used = answers()
+        .filter_map(|it| it.monitor.as_ref()?.disk)
+        .max()
+        .filter(|_| !wanted.purges_by_age());
     let [predicted, snapshot, used] = [
         idle.peak() * 100 / WARN_PERCENT,
         idle.snapshot_size,
@@ -323,9 +338,10 @@ mod tests {
     use crate::ensemble::observed::server_metrics::Total;
     use crate::health::checks::tests::finding_lines;
 
-    /// An ensemble with claims of 8Gi, whose leader logged `writes` entries of 1 KiB in its one hour.
+    /// An ensemble with an hourly purge and claims of 8Gi, whose leader logged `writes` entries of 1 KiB in its one hour.
     fn loaded(data_mebibytes: u64, writes: u64) -> Observed {
         let mut seen = fixture::ensemble(3, 3);
+        fixture::intent_mut(&mut seen).defaults.safeguards = false;
         for member in seen.members.values_mut() {
             member.claim = Some(Claim {
                 size: "8Gi".to_owned(),
@@ -400,6 +416,17 @@ mod tests {
                 "{setting}"
             );
         }
+    }
+
+    #[test]
+    fn a_history_that_is_kept_by_age_does_not_count() {
+        let mut seen = loaded(100, 750_000);
+        fixture::intent_mut(&mut seen).defaults.safeguards = true;
+        assert!(
+            figures(&seen)
+                .unwrap()
+                .ends_with("4 snapshots of 100Mi and 297Mi of logs")
+        );
     }
 
     #[test]

@@ -21,6 +21,7 @@ use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
+use crate::ensemble::intent::safeguards::is_autopurge;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::intent::setting;
@@ -272,7 +273,11 @@ impl SourceDefaults {
         for (key, value) in settings {
             let is_taken_as_flag = self.ensemble.security.require_auth.is_some()
                 && has_prefix(key, &["enforce.auth.", "sessionRequire"]);
+            // Three snapshots and an hourly purge are the usual values, and no choice against a day of history.
+            let is_usual_purge =
+                is_autopurge(key) && defaults[0].get(key).is_some_and(|it| it == value);
             if is_taken_as_flag
+                || is_usual_purge
                 || key == "clientPort"
                 || setting::is_enforced(key, value)
                 || has_prefix(key, LAYOUT_KEYS)
