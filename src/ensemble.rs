@@ -23,6 +23,7 @@ pub(crate) mod formatting;
 pub(crate) mod intent;
 pub(crate) mod java_properties;
 pub(crate) mod json_log;
+pub(crate) mod large_records;
 pub(crate) mod load_sample;
 pub(crate) mod log_lines;
 pub(crate) mod max_buffer_errors;

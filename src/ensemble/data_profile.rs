@@ -34,6 +34,8 @@ pub(crate) struct DataProfile {
     pub(crate) largest_session: (u64, i64),
     /// The most bytes of paths that one session watches.
     pub(crate) watch_bytes: u64,
+    /// The heap that the transactions take which a server keeps for its followers.
+    pub(crate) recent_write_bytes: u64,
     /// The heap that the Prometheus metrics take.
     pub(crate) metrics_bytes: u64,
     /// If no server reports the size of the data, the largest heap that one ran out of, in MiB.

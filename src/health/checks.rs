@@ -243,7 +243,7 @@ registry! {
     { title: "Load and surroundings", is_of_status: false, is_of_hand_made: false } [
         check(&heap::HEAP_OVER_LIMIT, Planned, Checked, Any)
             .when(&heap::PRECONDITIONS),
-        check(&load::FILLING_HEAP, Limit(&[danger::filling_heap]), Harmless, Any)
+        check(&load::FILLING_HEAP, Limit(&[danger::filling_heap, danger::large_writes]), Harmless, Any)
             .when(&heap::PRECONDITIONS)
             .measured(passed_rule_values::heap),
         check(&init_limit::SHORT_INIT_LIMIT, Limit(&[danger::slow_snapshot]), Checked, Any)
@@ -260,7 +260,7 @@ registry! {
         check(&load::OLD_SNAPSHOT, Planned, Harmless, Any)
             .measured(passed_rule_values::snapshots),
         check(&load::LARGE_SESSION,
-            Limit(&[danger::many_ephemerals, danger::many_watches]), Harmless, Any)
+            Limit(&[danger::many_ephemerals, danger::many_watches, danger::unreadable_log]), Harmless, Any)
             .measured(passed_rule_values::sessions),
         check(&load::SILENT_SESSION, Outside, Harmless, Any),
         check(&rejected_clients::REJECTED_CLIENTS, Planned, Harmless, Any)

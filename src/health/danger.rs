@@ -11,6 +11,8 @@ use crate::ensemble::formatting::count;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::intent::jvm_flags::is_options_file;
+use crate::ensemble::intent::safeguards::EXTRA_SIZE;
+use crate::ensemble::large_records::heap_to_read;
 use crate::ensemble::max_buffer_errors;
 
 /// The percentage of a limit at which usage is reported.
@@ -28,6 +30,9 @@ pub(crate) const TTL: &str = "extendedTypesEnabled";
 
 /// The TTL znodes that ZooKeeper 3.5.3 wrote need this setting as well.
 pub(crate) const OLD_TTL: &str = "emulate353TTLNodes";
+
+/// The least value of `commitLogCount`.
+pub(super) const KEPT_TRANSACTIONS: u64 = 500;
 
 /// The heap of a server without data, in MiB.
 const BASE_HEAP: i128 = 12;
@@ -147,12 +152,14 @@ pub(super) fn high_usage_percent(taken: u128, limit: u128) -> Option<u128> {
 ///
 /// A server reads records of up to `jute.maxbuffer` plus its `extrasize` from its disk (`BinaryInputArchive.checkLength`).
 pub(crate) fn record_limits(ensemble: &Ensemble) -> (u32, u64) {
-    let limit = max_buffer_errors::from_jvm_flags(&ensemble.jvm_flags)
-        .unwrap_or(max_buffer_errors::DEFAULT);
-    let extra = ensemble
-        .property("jute.maxbuffer.extrasize")
+    let limit = max_buffer_errors::request_limit(&ensemble.jvm_flags);
+    let own = ensemble
+        .property(EXTRA_SIZE)
         .and_then(max_buffer_errors::parse);
-    let readable = u64::from(limit) + u64::from(extra.unwrap_or(limit).max(1024));
+    let extra = ensemble
+        .derived_extra_size()
+        .unwrap_or(own.unwrap_or(limit).max(1024).into());
+    let readable = u64::from(limit) + extra;
     (limit, readable)
 }
 
@@ -190,13 +197,44 @@ pub(super) fn large_transaction(data: &DataProfile, ensemble: &Ensemble) -> Opti
     Some(found.doubtful_if(is_readable))
 }
 
+/// Returns the share of the largest readable record that a session's ephemeral paths take, if it is high
+/// enough to report. That is half of the usual threshold, because one client can add them quickly.
+pub(super) fn high_session_percent(bytes: u64, readable: u64) -> Option<u128> {
+    high_usage_percent(2 * u128::from(bytes), readable.into()).map(|it| it / 2)
+}
+
+/// Returns the setting that decides how long a record the servers can read.
+fn limiting_setting(ensemble: &Ensemble) -> Setting {
+    if ensemble.derived_extra_size().is_some() {
+        Setting::Memory
+    } else {
+        Setting::MaxBuffer
+    }
+}
+
 /// A session ends with one transaction that lists all its ephemeral znodes (ZOOKEEPER-4306).
 pub(super) fn many_ephemerals(data: &DataProfile, ensemble: &Ensemble) -> Option<Mismatch> {
-    let (bytes, session) = data.largest_session;
-    let what = format!("the ephemeral paths of session {session:#x} take");
-    let mut found = record(bytes, &what, [Severity::Near, Severity::Tight], ensemble)?;
-    found.problem += ": the end of that session can stop all servers";
-    Some(found.doubtful_if(false))
+    let ((bytes, session), (_, readable)) = (data.largest_session, record_limits(ensemble));
+    high_session_percent(bytes, readable)?;
+    let severity = if readable < bytes {
+        Severity::Tight
+    } else {
+        Severity::Near
+    };
+    let problem = format!(
+        "the ephemeral paths of session {session:#x} take {bytes} bytes, and a server can read \
+         {readable}: the end of that session can stop all servers"
+    );
+    Some(Mismatch::new(limiting_setting(ensemble), severity, problem))
+}
+
+/// A server with less heap may be unable to read its own log.
+pub(super) fn unreadable_log(data: &DataProfile, ensemble: &Ensemble) -> Option<Mismatch> {
+    let (bytes, (_, readable)) = (data.largest_transaction, record_limits(ensemble));
+    let problem =
+        format!("a transaction in the logs has {bytes} bytes, and a server can read {readable}");
+    (readable < bytes)
+        .then(|| Mismatch::new(limiting_setting(ensemble), Severity::Unusable, problem))
 }
 
 /// Some clients restore all their watches in one request (ZOOKEEPER-706).
@@ -226,6 +264,17 @@ pub(super) fn filling_heap(data: &DataProfile, ensemble: &Ensemble) -> Option<Mi
     ))
 }
 
+/// A server keeps its last 500 transactions in memory, whatever their size (`ZKDatabase.committedLog`).
+pub(super) fn large_writes(data: &DataProfile, ensemble: &Ensemble) -> Option<Mismatch> {
+    let (size, heap) = (
+        i128::from(data.recent_write_bytes >> 20),
+        ensemble.effective_heap_mebibytes(),
+    );
+    let problem =
+        format!("the last {KEPT_TRANSACTIONS} writes take about {size}Mi of a heap of {heap}Mi");
+    (heap <= HEAP_PER_DATA * size).then(|| Mismatch::new(Setting::Memory, Severity::Near, problem))
+}
+
 fn least_heap(data: &DataProfile) -> i128 {
     BASE_HEAP + mebibytes(data.heap_bytes)
 }
@@ -240,6 +289,10 @@ pub(super) fn safe_heap(data: &DataProfile) -> i128 {
     (HEAP_PER_DATA * least_heap(data))
         .max(2 * likely_heap(data))
         .max(for_metrics)
+        .max(HEAP_PER_DATA * (BASE_HEAP + mebibytes(data.recent_write_bytes)))
+        .max(heap_to_read(
+            data.largest_session.0.max(data.largest_transaction),
+        ))
         .max(2 * data.exhausted_heap)
 }
 

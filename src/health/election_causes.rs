@@ -2,7 +2,7 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::max_buffer_errors;
+use crate::ensemble::large_records::make_readable;
 use crate::ensemble::observed::incident::Incident;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::health::checks::init_limit;
@@ -69,9 +69,7 @@ pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
             let what = format!(
                 "server {id} got a transaction of {bytes} bytes, which exceeds jute.maxbuffer"
             );
-            let flag = seen
-                .ensemble()
-                .map(|it| max_buffer_errors::raise_limit(&it.jvm_flags, bytes));
+            let flag = seen.ensemble().map(|it| make_readable(it, bytes));
             Some(Case::new(what).with_fix(flag.and_then(|flag| update_advice(seen, flag))))
         }
         Some((Incident::InitTimeout, id)) => {

@@ -5,6 +5,7 @@ use std::fmt;
 use crate::ensemble::Observed;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Znode;
 use crate::health::danger::record_limits;
 use crate::health::resource_limits::update_advice;
@@ -17,6 +18,8 @@ const ASSUMED_NAME: u64 = 50;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct MaxBuffer {
     pub(super) bytes: u32,
+    /// The largest transaction that they can read.
+    pub(super) readable: u64,
     /// Whether ZooKeeper's default is assumed, because neither an intent nor a server gives the
     /// value.
     is_assumed: bool,
@@ -33,8 +36,14 @@ impl MaxBuffer {
             (None, Fact::Known(reports)) => reports.values().filter_map(|it| it.max_buffer).min(),
             (None, Fact::Unknown) => None,
         };
+        let bytes = known.unwrap_or(max_buffer_errors::DEFAULT);
+        let readable = running::servers(seen)
+            .values()
+            .map(|it| record_limits(it).1)
+            .min();
         Self {
-            bytes: known.unwrap_or(max_buffer_errors::DEFAULT),
+            bytes,
+            readable: readable.unwrap_or(2 * u64::from(bytes)),
             is_assumed: known.is_none(),
         }
     }
@@ -63,7 +72,15 @@ pub(super) fn raise_buffer_command(seen: &Observed) -> Option<String> {
     }
     if let Fact::Known(reports) = &seen.admins {
         let reports = reports.values();
-        sizes.extend(reports.map(|it| it.watch_bytes.max(it.ephemeral_bytes)));
+        let follows_memory = seen.ensemble()?.reads_more_with_more_memory();
+        let ephemeral = |it: &AdminReport| {
+            if follows_memory {
+                0
+            } else {
+                it.ephemeral_bytes
+            }
+        };
+        sizes.extend(reports.map(|it| it.watch_bytes.max(ephemeral(it))));
     }
     let largest = u32::try_from(sizes.into_iter().max()?).unwrap_or(u32::MAX);
     // Cap the size so that its double, a power of two, fits in 32 bits.

@@ -21,6 +21,7 @@ use crate::health::checks::CHECKS;
 use crate::health::checks::admin_server::reports;
 use crate::health::checks::heap::metrics_bytes;
 use crate::health::checks::load::heap_bytes;
+use crate::health::checks::load::recent_write_bytes;
 use crate::health::danger::Mismatch;
 use crate::health::danger::OLD_TTL;
 use crate::health::danger::Setting;
@@ -51,6 +52,7 @@ pub(crate) fn profile(seen: &Observed) -> DataProfile {
         snapshot_time: seen.forecast().unwrap_or_default().snapshot,
         exhausted_heap: exhausted.max().unwrap_or(0),
         metrics_bytes: metrics.map(metrics_bytes).max().unwrap_or(0),
+        recent_write_bytes: recent_write_bytes(seen),
         largest_session: sessions.max().unwrap_or_default(),
         watch_bytes: reports(seen)
             .map(|(_, it)| it.watch_bytes)

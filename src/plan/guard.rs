@@ -131,7 +131,11 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
                 found.is_doubtful |= has_new_source || !lowered.contains(&found.setting);
             }
             let reads_less = |it: &Ensemble| record_limits(wanted).1 < record_limits(it).1;
-            if running.values().any(reads_less) && 0 < data.znodes && review.mismatches.is_empty() {
+            if lowered.contains(&Setting::MaxBuffer)
+                && running.values().any(reads_less)
+                && 0 < data.znodes
+                && review.mismatches.is_empty()
+            {
                 review.warnings.push(
                     "the znodes fit the lower jute.maxbuffer, but a server whose disk still has a \
                      larger record will not start until the limit is raised again"

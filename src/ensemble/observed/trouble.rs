@@ -15,7 +15,7 @@ mod unresponsive;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
-use crate::ensemble::max_buffer_errors::raise_limit;
+use crate::ensemble::large_records::make_readable;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
@@ -270,7 +270,7 @@ impl Observed {
     /// Returns the command that lets the servers of a managed ensemble read a record of `length`
     /// bytes.
     fn raise_max_buffer_command(&self, length: u32) -> Option<Suggestion> {
-        Some(self.cure(&raise_limit(&self.ensemble()?.jvm_flags, length)))
+        Some(self.cure(&make_readable(self.ensemble()?, length)))
     }
 }
 

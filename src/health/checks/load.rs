@@ -6,6 +6,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::forecast::TreeSize;
+use crate::ensemble::large_records::make_readable;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::LargestSession;
@@ -22,6 +23,7 @@ use crate::health::max_buffer::raise_buffer_command;
 use crate::health::mean_latency;
 use crate::health::mean_latency::SLOW_FSYNC_MS;
 use crate::health::resource_limits::raise_memory_command;
+use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -41,6 +43,18 @@ pub(crate) fn heap_bytes(seen: &Observed) -> Option<u64> {
     seen.tree_size().map(TreeSize::heap_bytes)
 }
 
+/// Estimates the size of the transactions in memory from the mean write. A server keeps both the
+/// request and its transaction.
+pub(crate) fn recent_write_bytes(seen: &Observed) -> u64 {
+    let writes = seen
+        .members
+        .keys()
+        .filter_map(|id| Some(seen.metrics_of(*id)?.writes));
+    let sizes =
+        writes.filter_map(|it| Some(2 * it.mean(1)? * it.count.min(danger::KEPT_TRANSACTIONS)));
+    sizes.max().unwrap_or(0)
+}
+
 /// The estimated size of the data in memory, and the smallest heap, in mebibytes.
 pub(super) fn data_and_heap(seen: &Observed) -> Option<(u64, i128)> {
     let servers = running::servers(seen);
@@ -54,6 +68,7 @@ pub(super) fn data_and_heap(seen: &Observed) -> Option<(u64, i128)> {
 fn filling_heap(seen: &Observed) -> Vec<Case> {
     let profile = DataProfile {
         heap_bytes: heap_bytes(seen).unwrap_or(0),
+        recent_write_bytes: recent_write_bytes(seen),
         ..DataProfile::default()
     };
     let is_filled = |settings: &Ensemble| danger::filling_heap(&profile, settings).is_some();
@@ -64,7 +79,14 @@ fn filling_heap(seen: &Observed) -> Vec<Case> {
             );
             vec![Case::new(what).with_fix(raise_memory_command(seen))]
         }
-        _ => Vec::new(),
+        _ => {
+            let servers = running::servers(seen);
+            let found = servers
+                .values()
+                .find_map(|it| danger::large_writes(&profile, it));
+            let what = found.map(|it| it.problem + ": when the heap is full, all servers stop");
+            Vec::from_iter(what.map(|it| Case::new(it).with_fix(raise_memory_command(seen))))
+        }
     }
 }
 
@@ -159,41 +181,72 @@ pub(super) const LARGE_SESSION: Rule = Rule {
 fn large_session(seen: &Observed) -> Vec<Case> {
     let limit = MaxBuffer::of(seen);
     let cons = in_namespace(seen, &command!("kubectl zk exec {} cons", seen.name));
-    let unlisted = |count: u64, things: &str, id: ServerId| {
-        let what = format!("server {id} has {count} {things}; they were not listed by session");
-        (LargestSession::MANY <= count)
-            .then(|| Case::new(what).about([id]).with_severity(Severity::Info))
+    let unlisted = |id: ServerId, count: u64| {
+        let what = format!("server {id} has {count} watches; they were not listed by session");
+        (LargestSession::MANY <= count).then(|| Case::new(what).with_severity(Severity::Info))
     };
-    let case = |id: ServerId, share: LargestSession, bytes: u64, (things, risk): (&str, &str)| {
-        match share {
-            LargestSession::Few => None,
-            LargestSession::Of(session, count) => {
-                let part = high_usage_percent(bytes.into(), limit.bytes.into())?;
-                let what = format!(
-                    "session {session:#x} has {count} {things} whose paths take {bytes} bytes, {part} % of {limit}: {risk}"
-                );
-                let fix = raise_buffer_command(seen).unwrap_or_else(|| cons.clone());
-                Some(Case::new(what).about([id]).with_fix(fix))
-            }
-            LargestSession::Unlisted(count) => unlisted(count, things, id),
+    let watches = |id: ServerId, report: &AdminReport| match report.watches {
+        LargestSession::Few => None,
+        LargestSession::Unlisted(count) => unlisted(id, count),
+        LargestSession::Of(session, count) => {
+            let bytes = report.watch_bytes;
+            let part = high_usage_percent(bytes.into(), limit.bytes.into())?;
+            let what = format!(
+                "session {session:#x} has {count} watches whose paths take {bytes} bytes, {part} % of \
+                 {limit}: a client that sets them again in one request cannot reconnect if that is too large"
+            );
+            Some(
+                Case::new(what)
+                    .with_fix(raise_buffer_command(seen).unwrap_or_else(|| cons.clone())),
+            )
         }
     };
-    let watches = (
-        "watches",
-        "a client that sets them again in one request cannot reconnect if that is too large",
-    );
-    let ephemerals = (
-        "ephemeral znodes",
-        "the session ends with one transaction that lists them all, and servers stop if that is too large",
-    );
+    let ephemerals = |report: &AdminReport| {
+        let (bytes, owner) = ephemeral_paths(seen, report)?;
+        let part = danger::high_session_percent(bytes, limit.readable)?;
+        let what = format!(
+            "{owner} {bytes} bytes, {part} % of the {} that a server can read: a session ends with one \
+             transaction that lists them all, and servers stop if that is too large",
+            limit.readable
+        );
+        let fix = match seen
+            .ensemble()
+            .filter(|it| it.reads_more_with_more_memory())
+        {
+            Some(it) => update_advice(
+                seen,
+                make_readable(it, bytes.try_into().unwrap_or(u32::MAX)),
+            ),
+            None => raise_buffer_command(seen),
+        };
+        Some(Case::new(what).with_fix(fix.unwrap_or_else(|| cons.clone())))
+    };
     let all = reports(seen).flat_map(|(id, it)| {
-        [
-            case(id, it.watches, it.watch_bytes, watches),
-            unlisted(it.unlisted_watches, "watches", id),
-            case(id, it.ephemerals, it.ephemeral_bytes, ephemerals),
-        ]
+        let cases = [
+            watches(id, it),
+            unlisted(id, it.unlisted_watches),
+            ephemerals(it),
+        ];
+        cases.into_iter().flatten().map(move |it| it.about([id]))
     });
-    all.flatten().collect()
+    all.collect()
+}
+
+/// Returns the most bytes of ephemeral paths that a session may have, and the start of a sentence about them.
+fn ephemeral_paths(seen: &Observed, report: &AdminReport) -> Option<(u64, String)> {
+    match report.ephemerals {
+        LargestSession::Few => None,
+        LargestSession::Of(session, count) => Some((
+            report.ephemeral_bytes,
+            format!("session {session:#x} has {count} ephemeral znodes whose paths take"),
+        )),
+        LargestSession::Unlisted(count) => Some((
+            seen.tree_size().and_then(|it| {
+                Some(4 * count + count * it.bytes.checked_div(it.znodes.max(count))?)
+            })?,
+            format!("if one session has all {count} ephemeral znodes, their paths take about"),
+        )),
+    }
 }
 
 pub(super) const SILENT_SESSION: Rule = Rule {

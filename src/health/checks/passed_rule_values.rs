@@ -184,7 +184,10 @@ pub(super) fn sessions(seen: &Observed) -> Option<String> {
     let ephemeral = reports(seen).map(|(_, it)| it.ephemeral_bytes).max()?;
     let limit = MaxBuffer::of(seen);
     Some(format!(
-        "{watched} bytes of watched and {ephemeral} bytes of ephemeral paths; limit {WARN_PERCENT} % of {limit}"
+        "{watched} bytes of watched paths, limit {WARN_PERCENT} % of {limit}; {ephemeral} bytes of \
+         ephemeral paths, limit {} % of {} bytes",
+        WARN_PERCENT / 2,
+        limit.readable
     ))
 }
 

@@ -31,8 +31,11 @@ pub(super) fn lowered(running: &Ensemble, wanted: &Ensemble) -> Vec<Setting> {
         danger::record_limits(wanted),
     );
     let has_less_heap = wanted.effective_heap_mebibytes() < running.effective_heap_mebibytes();
+    // What follows from a smaller heap is a matter of the memory.
+    let reads_less =
+        after.1 < before.1 && !(has_less_heap && wanted.derived_extra_size().is_some());
     let all = [
-        (drops_file || after.0 < before.0 || after.1 < before.1).then_some(Setting::MaxBuffer),
+        (drops_file || after.0 < before.0 || reads_less).then_some(Setting::MaxBuffer),
         has_less_heap.then_some(Setting::Memory),
         (wanted.init_timeout() < running.init_timeout()).then_some(Setting::InitLimit),
         (had_ttl && !danger::allows_ttl(wanted)).then_some(Setting::Ttl),

@@ -78,6 +78,7 @@ pub(super) async fn examine(
                 snapshot_time: copy.snapshot_time.max(load.snapshot_time),
                 watch_bytes: load.watch_bytes,
                 metrics_bytes: load.metrics_bytes,
+                recent_write_bytes: load.recent_write_bytes,
                 largest_transaction: transaction.unwrap_or(0),
                 unmeasured: load.unmeasured,
                 ..copy

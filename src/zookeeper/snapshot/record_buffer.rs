@@ -5,9 +5,9 @@ use simd_adler32::Adler32;
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Malformed;
 
-/// The size limit of a record, such as a znode with its data. Servers accept 1 MiB by default
-/// (`jute.maxbuffer`), and some are configured for more.
-pub(crate) const MAX_RECORD_SIZE: usize = 64 << 20;
+/// The size limit of a record, such as a znode with its data. It covers the largest
+/// `jute.maxbuffer` that the plugin advises, with its extra size.
+pub(crate) const MAX_RECORD_SIZE: usize = 1 << 30;
 
 /// Received bytes that are not yet decoded.
 pub(crate) struct RecordBuffer {

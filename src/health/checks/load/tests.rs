@@ -125,10 +125,18 @@ fn sessions_are_judged_by_the_bytes_of_their_paths() {
             (it.ephemerals, it.ephemeral_bytes) = (LargestSession::Of(255, count), bytes);
         })
     };
-    assert_eq!(ephemerals(40_000, 838_859), "");
+    assert_eq!(ephemerals(40_000, 16_500_000), "");
     assert_eq!(
-        ephemerals(9_000, 2_331_000),
-        "large-session: session 0xff has 9000 ephemeral znodes whose paths take 2331000 bytes, 222 % of jute.maxbuffer of 1048575 bytes: the session ends with one transaction that lists them all, and servers stop if that is too large [kubectl zk update zk --jvm-flags=-Djute.maxbuffer=8388608 -n default]"
+        ephemerals(9_000, 30_000_000),
+        "large-session: session 0xff has 9000 ephemeral znodes whose paths take 30000000 bytes, 72 % of the 41287679 that a server can read: a session ends with one transaction that lists them all, and servers stop if that is too large [kubectl zk update zk --memory 3Gi -n default]"
+    );
+    let unlisted = findings_with(&LARGE_SESSION, |monitor, it| {
+        monitor.data_size = Some(22_000_000);
+        it.ephemerals = LargestSession::Unlisted(200_000);
+    });
+    assert!(
+        unlisted.contains("if one session has all 200000"),
+        "{unlisted}"
     );
     let watches = findings_with(&LARGE_SESSION, |_, it| {
         (it.watches, it.watch_bytes) = (LargestSession::Of(255, 900), 838_860);
@@ -143,7 +151,9 @@ fn the_limit_is_that_of_the_intent_or_else_of_the_servers() {
     let with = |flags: Option<&str>, max_buffer| {
         let mut seen = fixture::ensemble(3, 3);
         match (flags, &mut seen.intent) {
-            (Some(flags), Intent::Known(it)) => flags.clone_into(&mut it.jvm_flags),
+            (Some(flags), Intent::Known(it)) => {
+                (it.jvm_flags, it.defaults.safeguards) = (flags.to_owned(), false)
+            }
             (_, intent) => *intent = Intent::Absent,
         }
         let report = AdminReport {
@@ -160,7 +170,7 @@ fn the_limit_is_that_of_the_intent_or_else_of_the_servers() {
     let others_kept = "--jvm-flags='-XX:+UseZGC -Djute.maxbuffer=8388608' -n default]";
     assert!(with(Some("-XX:+UseZGC"), None).ends_with(others_kept));
     let assumed = with(None, None);
-    assert!(assumed.contains("222 % of the default jute.maxbuffer"));
+    assert!(assumed.contains("111 % of the 2097150"));
     assert!(assumed.ends_with("[kubectl zk exec zk cons -n default]"));
 }
 

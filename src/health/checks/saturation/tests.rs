@@ -138,7 +138,7 @@ fn an_election_is_explained_from_the_logs() {
             following,
             "IOException: Unreasonable length = 2403548",
             "2403548 bytes",
-            "maxbuffer=8388608",
+            "--memory 2Gi",
         ),
     ] {
         let mut seen = fixture::ensemble(3, 3);

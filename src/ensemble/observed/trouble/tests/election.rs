@@ -59,7 +59,7 @@ fn a_record_that_is_too_long() {
         trouble.lasting && trouble.what.ends_with(LENGTH),
         "{trouble:?}"
     );
-    let update = "kubectl zk update zk --jvm-flags=-Djute.maxbuffer=8388608";
+    let update = "kubectl zk update zk --memory 2Gi";
     assert_eq!(trouble.fix.unwrap(), update);
 }
 

@@ -29,6 +29,8 @@ fn no_disk_is_given_up_for_a_limit_that_is_too_small() {
     check(&long, 0, what, true);
     let fix = |seen: &Observed| long.trouble(seen).unwrap().fix.unwrap();
     let mut seen = fixture::ensemble(1, 0);
+    assert_eq!(fix(&seen), "kubectl zk update zk --memory 2Gi");
+    fixture::intent_mut(&mut seen).defaults.safeguards = false;
     assert_eq!(
         fix(&seen),
         "kubectl zk update zk --jvm-flags=-Djute.maxbuffer=8388608"
