@@ -11,10 +11,6 @@ use crate::ensemble::ServerId;
 use crate::ensemble::membership::ServerLine;
 use crate::ensemble::suggestion::command;
 
-/// The hint of a command after which no server has its earlier address.
-pub(crate) const RESTART_TRACKING_CLIENTS: &str = "every server has a new address: restart the clients that \
-    follow the member list, as Curator does by default, because they keep trying the old ones";
-
 /// Returns the servers whose entry differs from their Service's address, or differs between member
 /// lists of the same version.
 pub(crate) fn drifted(seen: &Observed, config: &Membership) -> BTreeSet<ServerId> {

@@ -3,7 +3,6 @@
 
 mod certificate_check;
 mod chroot;
-mod curator_advice;
 mod endpoint_session;
 mod external;
 mod in_cluster;
@@ -276,7 +275,6 @@ pub(crate) async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Re
         context.ui.status(&format!("note: {note}"));
     }
     security_advice::print(context, &args, &found, &security);
-    curator_advice::print(context, &args, &found);
     Box::pin(session_timeout::print_if_cut(context, &args, &found)).await;
     Ok(Exit::Success)
 }

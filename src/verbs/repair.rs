@@ -24,7 +24,6 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
-use crate::ensemble::service_address_drift::RESTART_TRACKING_CLIENTS;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
@@ -209,14 +208,6 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
         let mut result = Box::pin(drive.run(&lease)).await?;
         lease.release_and_update(&mut result.seen).await?;
         print_result(context, &args.steps.output, &result, "repaired").await?;
-        if let Some((old, new)) = seen.committed().zip(result.seen.committed())
-            && old
-                .servers
-                .iter()
-                .all(|(id, it)| new.servers.get(id).is_none_or(|now| now.host != it.host))
-        {
-            context.ui.hint(RESTART_TRACKING_CLIENTS);
-        }
         Ok(Exit::Success)
     };
     lease.abandon_on_error(Box::pin(work)).await

@@ -126,13 +126,6 @@ impl Cluster {
     }
 }
 
-impl Exposure {
-    /// Whether the Service is reachable only inside the cluster.
-    pub(crate) fn is_internal(&self) -> bool {
-        matches!(self, Self::Internal(_))
-    }
-}
-
 impl ClientService {
     /// Prefers the TLS port of a managed ensemble. With `only_clients`, a sole port is taken as the
     /// client port regardless of its name.

@@ -20,26 +20,18 @@ pub(crate) fn missing(
         .collect();
     let mut names = [&[host(name.client_service())], &peers[..]].concat();
     names.retain(|it| !certificate.covers(it));
-    let mut consequences = Vec::new();
-    if !names.is_empty() {
-        consequences.push("clients that connect to such a name reject it");
-    }
-    // Curator's ensemble tracker dials the members' addresses, and Java then verifies their reverse
-    // DNS names. In mode `only`, the tracker must be off anyway.
-    let domain = cluster_domain(certificate, namespace);
-    let full = peers.iter().map(|it| format!("{it}.{domain}"));
-    let full: Vec<String> = full.filter(|it| !certificate.covers(it)).collect();
-    if !full.is_empty() && ensemble.security.at_goal().tls != ClientTls::Only {
-        names.extend(full);
-        consequences.push("Curator clients cannot reconnect to those servers");
+    // An earlier member list leads Curator to the members' addresses, whose reverse DNS names Java verifies.
+    if !ensemble.has_safeguards() && ensemble.security.at_goal().tls != ClientTls::Only {
+        let domain = cluster_domain(certificate, namespace);
+        let full = peers.iter().map(|it| format!("{it}.{domain}"));
+        names.extend(full.filter(|it| !certificate.covers(it)));
     }
     (!names.is_empty()).then(|| {
         format!(
-            "the certificate in Secret {secret} does not name {}, so {}; issue it again with the \
-             missing names",
-            names.join(", "),
-            consequences.join(", and ")
-        )
+            "the certificate in Secret {secret} does not name {}, so clients that connect to such a name \
+             reject it; issue it again with the missing names",
+            names.join(", ")
+)
     })
 }
 

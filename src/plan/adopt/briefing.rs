@@ -96,12 +96,6 @@ pub(crate) fn warnings(found: &Inspection, ensemble: &Ensemble) -> Vec<String> {
             "the pod names of Service {name} will resolve only in the cluster's primary IP family"
         ));
     }
-    all.push(
-        "the new member list has client addresses, which Curator follows: before 5.6, a client \
-         with a chroot then leaves it when it loses a session, and writes at the root; first \
-         upgrade such a client, or build it with .ensembleTracker(false)"
-            .to_owned(),
-    );
     all.extend(short_source_limit(found, ensemble).filter(|_| adoption.method != Method::Copy));
     all.extend(ensemble.warnings());
     all
@@ -284,8 +278,7 @@ mod tests {
     fn the_pods_of_a_dual_stack_source_keep_one_family() {
         let mut found = Inspection::chart(3);
         let ensemble = Ensemble::new("zk".parse().unwrap()).with_adoption(found.record());
-        let [curator] = warnings(&found, &ensemble).try_into().unwrap();
-        assert!(curator.contains("ensembleTracker(false)"));
+        assert_eq!(warnings(&found, &ensemble), [""; 0]);
         found.objects.services[1].spec.as_mut().unwrap().ip_families =
             Some(vec!["IPv4".to_owned(), "IPv6".to_owned()]);
         assert!(

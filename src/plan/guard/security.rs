@@ -80,12 +80,8 @@ pub(super) fn side_effects(
     );
     let all = [
         (
-            becomes(ClientTls::Only),
-            "the member list will name a loopback address, so Curator clients need ensembleTracker(false)",
-        ),
-        (
             becomes(ClientTls::Off),
-            "without TLS, ACL entries of the x509 scheme match nobody; TLS clients that Curator's ensemble tracker moved to the plaintext port cannot be listed, and are cut off",
+            "without TLS, ACL entries of the x509 scheme match nobody",
         ),
         (
             running.has_sasl() && !wanted.has_sasl(),

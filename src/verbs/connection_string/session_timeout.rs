@@ -12,9 +12,6 @@ use crate::zookeeper::four_letter::word::Word;
 
 const KEY: &str = "maxSessionTimeout";
 
-/// The limit with the default `tickTime`, in milliseconds.
-const USUAL_LIMIT: u32 = 40_000;
-
 pub(super) async fn print_if_cut(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -24,12 +21,13 @@ pub(super) async fn print_if_cut(
     let Some(seconds) = software.and_then(Software::session_timeout) else {
         return;
     };
-    let (wanted, reported) = (seconds * 1000, reported_limit(context, found).await);
-    let limit = reported.unwrap_or(USUAL_LIMIT);
-    if wanted <= limit {
+    let wanted = seconds * 1000;
+    let Some(limit) = reported_limit(context, found)
+        .await
+        .filter(|it| *it < wanted)
+    else {
         return;
-    }
-    let condition = reported.map_or(format!("unless you have raised {KEY}, "), |_| String::new());
+    };
     let remedy = if found.services.iter().all(|it| it.is_ours) {
         context
             .look_up_advice(&args.name, &CONFIG.set_entry(KEY, wanted))
@@ -38,7 +36,7 @@ pub(super) async fn print_if_cut(
         format!("set {KEY}={wanted} in zoo.cfg")
     };
     context.ui.status(&format!(
-        "note: {condition}the servers cut this client's default session timeout from \
+        "note: the servers cut this client's default session timeout from \
          {seconds} s to {} s; to allow it: {remedy}",
         limit / 1000
     ));

@@ -7,7 +7,6 @@ use crate::cluster::Fault;
 use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
-use crate::cluster::change::service_ip_config_map::ServiceAddresses;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::id_generation::identity_to_create;
@@ -15,7 +14,6 @@ use crate::engine::manifest_output;
 use crate::engine::refusal_hints::create::partial_creation_error;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
-use crate::ensemble::service_address_drift::RESTART_TRACKING_CLIENTS;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -46,17 +44,16 @@ pub(super) async fn apply_objects(
     let is_discarded = options.discard_data && apply_options.dry_run;
     let seal_first = begin.seal_first
         || !is_discarded && Box::pin(settle_seal_copy(context, found, apply_options)).await?;
-    let has_no_service = !found.versions.keys().any(|it| it.starts_with("service/"));
-    let former = if has_no_service && found.existing.is_bootstrapped() && !apply_options.dry_run {
-        Some(Box::pin(context.cluster.former_addresses(&found.ensemble)).await?)
-    } else {
-        None
-    };
     let mut rest =
         apply_dependencies(context.cluster, found, secret, seal_first, apply_options).await;
     // A repeated command finds the Services, so this cannot wait for a step that may fail.
-    if let Some(former) = former {
-        Box::pin(name_clients_to_restart(context, found, &former)).await;
+    let has_no_service = !found.versions.keys().any(|it| it.starts_with("service/"));
+    let is_restored = found.existing.claims.values().any(|disk| disk.restored);
+    if has_no_service && is_restored && found.existing.is_bootstrapped() && !apply_options.dry_run {
+        context.ui.hint(
+            "if this ensemble replaces another, restart all its clients: the servers \
+             reject a client that has seen newer data",
+        );
     }
     if rest.is_ok() && !apply_options.dry_run {
         // A new password would lock out the clients of an ensemble that is only being repaired.
@@ -106,36 +103,6 @@ pub(super) async fn apply_objects(
         context.ui.data(&text)?;
     }
     Ok(Some(since))
-}
-
-/// Tells which clients of an earlier ensemble with this data cannot return by themselves.
-async fn name_clients_to_restart(
-    context: &Context<'_>,
-    found: &Preflight,
-    former: &ServiceAddresses,
-) {
-    let name = &found.ensemble.name;
-    let present = context
-        .cluster
-        .service_addresses(name)
-        .await
-        .unwrap_or_default();
-    if present.is_empty() {
-        return;
-    }
-    if found.existing.claims.values().any(|disk| disk.restored) {
-        context.ui.hint(
-            "if this ensemble replaces another, restart all its clients: the servers \
-             have new addresses, and reject a client that has seen newer data",
-        );
-        return;
-    }
-    let is_kept = |(service, host): (&String, &String)| {
-        *service != name.client_service() && former.get(service) == Some(host)
-    };
-    if !present.iter().any(is_kept) {
-        context.ui.hint(RESTART_TRACKING_CLIENTS);
-    }
 }
 
 /// Handles a copy of the seal that has outlived the seal and all marked disks, and returns whether

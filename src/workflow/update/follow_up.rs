@@ -35,9 +35,7 @@ pub(crate) fn advise(context: &Context<'_>, before: &Observed, desired: &Ensembl
     }
     if servers.values().any(|it| it.security.tls < wanted.tls) {
         let task = match wanted.tls {
-            ClientTls::Only => {
-                "every client needs the TLS settings, and Curator also .ensembleTracker(false)"
-            }
+            ClientTls::Only => "every client needs the TLS settings",
             _ => "clients use plaintext until you give them the TLS settings",
         };
         hint(
