@@ -44,11 +44,28 @@ pub(super) fn exec_command(
 
 /// Packs the snapshots before the logs, so that the logs have every transaction that a snapshot has.
 /// tar fails whenever a client writes, so its exit code is dropped and the reader judges the copy.
-pub(super) fn pack_script(directories: Option<[String; 2]>) -> String {
+fn pack_script(directories: Option<[String; 2]>) -> String {
     let files = directories.map_or(FIND_FILES.to_owned(), |all| {
         let [snapshots, logs] = all.map(|it| quote_posix(&format!(".{it}/version-2")));
         format!("{snapshots}/snapshot.* {logs}/log.*")
     });
+    pack(&files)
+}
+
+/// Packs the snapshots and logs of these names.
+pub(super) fn pack_files_script([snapshots, logs]: &[String; 2], names: &[String]) -> String {
+    let path = |name: &String| {
+        let directory = if name.starts_with("log.") {
+            logs
+        } else {
+            snapshots
+        };
+        quote_posix(&format!(".{directory}/version-2/{name}"))
+    };
+    pack(&Vec::from_iter(names.iter().map(path)).join(" "))
+}
+
+fn pack(files: &str) -> String {
     format!("cd / && tar -chf - {files} | gzip -1")
 }
 

@@ -1,5 +1,8 @@
 //! Finds the servers that are in sync, and downloads the snapshots and transaction logs of one.
 
+use jiff::SignedDuration;
+use jiff::Timestamp;
+use std::collections::BTreeSet;
 use std::io::Write as _;
 use std::time::Duration;
 
@@ -9,7 +12,7 @@ use tokio::time::timeout;
 
 use crate::backup::container::file_listing::Role;
 use crate::backup::disk_command::exec_command;
-use crate::backup::disk_command::pack_script;
+use crate::backup::disk_command::pack_files_script;
 use crate::backup::input_source::BackupSource;
 use crate::backup::read_error::ReadError;
 use crate::backup::temp_file::TempFile;
@@ -26,6 +29,8 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
+use crate::ensemble::moment::Moment;
+use crate::ensemble::moment::RequestedMoment;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -54,6 +59,16 @@ pub(crate) const READ_LOGS_NEEDS: &[Need] = needs![
 /// The time without output after which a command in a pod is abandoned.
 const STALL_TIMEOUT: Duration = Duration::from_secs(60);
 
+/// The most files in one download, whose names must fit into a command line.
+const MAX_FILES: usize = 500;
+
+/// The logs that are downloaded before the reader asks for more.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Start {
+    NewestLog,
+    AllLogs,
+}
+
 /// The files of a server that is in sync.
 pub(crate) struct ServerLogs {
     pub(crate) id: ServerId,
@@ -63,6 +78,7 @@ pub(crate) struct ServerLogs {
     committed: i64,
     /// The directories of the snapshots and of the logs.
     directories: [String; 2],
+    names: BTreeSet<String>,
     /// The zxid in the name of the oldest snapshot.
     pub(crate) oldest_snapshot: i64,
     /// Whether it has snapshots but no log, as before the first client connects.
@@ -159,27 +175,59 @@ impl ServerLogs {
             status,
             committed: committed.0.cast_signed(),
             directories,
+            names: names.lines().map(str::to_owned).collect(),
             is_unused: names.contains("snapshot.")
                 && !names.lines().any(|it| matches!(Role::of(it), Role::Log(_))),
             oldest_snapshot: snapshots.min().unwrap_or(0),
         })
     }
 
-    /// Downloads the files, and passes them to `read`. Returns `None`, after a warning, for a
-    /// failure that another server may not have.
+    /// Passes the files to `read`, and downloads more whenever it asks for them. Returns `None`, after
+    /// a warning, for a failure that another server may not have.
     pub(crate) async fn read<T>(
         &self,
         context: &Context<'_>,
-        read: impl FnOnce(&Timeline<'_>) -> Result<T, TimelineError>,
+        start: Start,
+        mut read: impl FnMut(&Timeline<'_>) -> Result<T, TimelineError>,
     ) -> Result<Option<T>, Error> {
-        let result = Box::pin(self.download(context)).await.and_then(|files| {
-            let timeline = Timeline::open(context.ui, &files, Some(self.committed));
-            timeline.and_then(|it| read(&it)).map_err(read_error)
-        });
-        skip_failure(context, self.id, result)
+        let mut timeline = Timeline::of_server(context.ui, &self.names, self.committed);
+        let mut count = if start == Start::AllLogs {
+            usize::MAX
+        } else {
+            1
+        };
+        let mut names = timeline.next_logs(count);
+        if start == Start::AllLogs {
+            let is_oldest = |it: &&String| Role::of(it) == Role::Snapshot(self.oldest_snapshot);
+            names.splice(..0, self.names.iter().filter(is_oldest).cloned());
+        }
+        let result = async {
+            loop {
+                for names in names.chunks(MAX_FILES) {
+                    let files = Box::pin(self.download(context, names)).await?;
+                    timeline
+                        .add(names, &files)
+                        .map_err(|why| read_error(why.into()))?;
+                }
+                names = match read(&timeline) {
+                    Err(TimelineError::NeedsSnapshot(name)) => vec![name],
+                    Err(TimelineError::NeedsOlderLogs) => {
+                        let older = timeline.next_logs(count);
+                        count = count.saturating_mul(2);
+                        older
+                    }
+                    result => return result.map_err(read_error),
+                };
+            }
+        };
+        skip_failure(context, self.id, result.await)
     }
 
-    async fn download(&self, context: &Context<'_>) -> Result<BackupSource, Error> {
+    async fn download(
+        &self,
+        context: &Context<'_>,
+        names: &[String],
+    ) -> Result<BackupSource, Error> {
         let local_error = |why: std::io::Error| read_error(why.into());
         let mut file = TempFile::new().map_err(local_error)?;
         let (mut written, mut received, activity) = (Ok(()), 0_u64, Notify::new());
@@ -193,7 +241,7 @@ impl ServerLogs {
             activity.notify_one();
             written.is_ok()
         };
-        let script = pack_script(Some(self.directories.clone()));
+        let script = pack_files_script(&self.directories, names);
         let silence = async { while timeout(STALL_TIMEOUT, activity.notified()).await.is_ok() {} };
         tokio::select! {
             sent = context.cluster.stream_shell(&self.pod, &script, &[], &mut receive) => sent?,
@@ -202,6 +250,25 @@ impl ServerLogs {
         let file = written.and_then(|()| file.finish()).map_err(local_error)?;
         Ok(BackupSource::from_file(&self.pod.name, file))
     }
+}
+
+/// Resolves the value of a flag, and refuses a time in the future.
+pub(crate) fn past_moment(
+    context: &Context<'_>,
+    requested: RequestedMoment,
+    now: Timestamp,
+    flag: &str,
+) -> Result<Moment, Error> {
+    // The leader dates the transactions, and the API server's clock is the closest to its own.
+    let offset = SignedDuration::from_secs(context.cluster.clock_offset());
+    let now = now.checked_add(offset).unwrap_or(now);
+    let moment = requested.resolve(now);
+    if matches!(moment, Moment::Time(time) if now < time) {
+        let text = format!("{moment} is in the future: it is now {now:.0}");
+        let hint = format!("check the time zone, or give an age such as {flag} 10m");
+        return Err(Error::new(Kind::Usage, text).hint(hint));
+    }
+    Ok(moment)
 }
 
 async fn status(context: &Context<'_>, seen: &Observed, id: ServerId) -> Result<Srvr, Error> {

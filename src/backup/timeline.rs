@@ -3,16 +3,23 @@
 //! A server that receives a snapshot from its leader keeps its older logs. They lack what it missed,
 //! and may end with proposals that were never committed. So of a serving server, only the
 //! transactions after the last gap count.
+//!
+//! A server keeps a day of files, so its timeline starts with the newest logs and asks for what it lacks.
 
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::io;
+use std::io::Read;
 use std::path::Path;
 
 use crate::backup::archive_writer;
 use crate::backup::archive_writer::Backup;
 use crate::backup::container::Container;
 use crate::backup::container::file_listing::Entry;
+use crate::backup::container::file_listing::Role;
 use crate::backup::data_dir::SnapshotFacts;
 use crate::backup::data_dir::copy_snapshot;
+use crate::backup::format_detection::Format;
 use crate::backup::input_source::BackupSource;
 use crate::backup::input_source::Metered;
 use crate::backup::layout_detection::Layout;
@@ -34,12 +41,21 @@ const FIRST_TRANSACTIONS: [i64; 2] = [1, (1 << 32) + 1];
 
 pub(crate) struct Timeline<'a> {
     ui: &'a Ui,
-    container: Container<'a>,
+    containers: Vec<Container<'a>>,
     /// The newest comes first.
-    snapshots: Vec<(i64, Entry)>,
+    snapshots: Vec<(i64, Snapshot)>,
     logs: Logs,
+    /// The names of the logs that have not been added, the newest last.
+    older_logs: Vec<String>,
     /// The last transaction that the ensemble has committed. A copied directory does not show it.
     committed: Option<i64>,
+}
+
+enum Snapshot {
+    /// A file on the server, by its name.
+    Remote(String),
+    /// An entry of the container with this index.
+    Local(usize, Entry),
 }
 
 /// Transactions without a gap between them.
@@ -79,6 +95,10 @@ pub(crate) enum TimelineError {
     NoLog,
     #[error("it has no intact snapshot from which its logs continue")]
     NoSnapshot,
+    #[error("its older logs have not been read")]
+    NeedsOlderLogs,
+    #[error("its file {0} has not been read")]
+    NeedsSnapshot(String),
     #[error(transparent)]
     Read(#[from] ReadError),
 }
@@ -90,27 +110,127 @@ impl From<io::Error> for TimelineError {
 }
 
 impl<'a> Timeline<'a> {
-    pub(super) fn open(
-        ui: &'a Ui,
-        source: &BackupSource,
-        committed: Option<i64>,
-    ) -> Result<Self, TimelineError> {
+    /// Opens a copy of a data directory.
+    pub(super) fn open(ui: &'a Ui, source: &BackupSource) -> Result<Self, TimelineError> {
         let (container, listing) = Container::open(ui, source)?;
         let Layout::DataDir(dir) = Layout::of(&listing, source.is_folder())? else {
             return Err(TimelineError::NoLog);
         };
-        let snapshots = dir.snapshots.iter().map(|&(zxid, it)| (zxid, it.clone()));
+        let snapshots = dir
+            .snapshots
+            .iter()
+            .map(|&(zxid, it)| (zxid, Snapshot::Local(0, it.clone())));
         Ok(Self {
             ui,
             snapshots: snapshots.collect(),
             logs: Logs::read_intact(&container, &dir.logs)?,
-            container,
-            committed,
+            older_logs: Vec::new(),
+            containers: vec![container],
+            committed: None,
         })
+    }
+
+    /// Begins the timeline of a server that has these files, none of which has been added.
+    pub(super) fn of_server(ui: &'a Ui, names: &BTreeSet<String>, committed: i64) -> Self {
+        let (mut snapshots, mut logs) = (Vec::new(), Vec::new());
+        for name in names.iter().cloned() {
+            match Role::of(&name) {
+                Role::Snapshot(zxid) => snapshots.push((zxid, Snapshot::Remote(name))),
+                Role::Log(zxid) => logs.push((zxid, name)),
+                _ => {}
+            }
+        }
+        snapshots.sort_by_key(|it| Reverse(it.0));
+        logs.sort();
+        Self {
+            ui,
+            containers: Vec::new(),
+            snapshots,
+            logs: Logs::default(),
+            older_logs: logs.into_iter().map(|it| it.1).collect(),
+            committed: Some(committed),
+        }
+    }
+
+    /// Returns the names of the newest logs that have not been added.
+    pub(super) fn next_logs(&self, count: usize) -> Vec<String> {
+        self.older_logs.iter().rev().take(count).cloned().collect()
+    }
+
+    /// Adds these files from an archive. Those that it lacks have been purged.
+    pub(super) fn add(&mut self, names: &[String], source: &BackupSource) -> Result<(), ReadError> {
+        let (container, listing) = Container::open(self.ui, source)?;
+        let entries = listing.entries.values();
+        let entries =
+            Vec::from_iter(entries.filter(|it| names.iter().any(|name| name == it.name())));
+        let logs = entries.iter().filter_map(|it| match it.role {
+            Role::Log(zxid) => Some((zxid, *it)),
+            _ => None,
+        });
+        self.logs
+            .extend(Logs::read_intact(&container, &Vec::from_iter(logs))?);
+        self.older_logs.retain(|it| !names.contains(it));
+        self.snapshots.retain_mut(|(_, snapshot)| match snapshot {
+            Snapshot::Remote(name) if names.contains(name) => {
+                let entry = entries.iter().find(|it| it.name() == name);
+                entry
+                    .map(|it| *snapshot = Snapshot::Local(self.containers.len(), (*it).clone()))
+                    .is_some()
+            }
+            _ => true,
+        });
+        if entries
+            .iter()
+            .any(|it| matches!(it.role, Role::Snapshot(_)))
+        {
+            self.containers.push(container);
+        }
+        Ok(())
+    }
+
+    /// Whether the logs that have not been added may continue the sequence backwards.
+    pub(crate) fn has_older_logs(&self, sequence: &Sequence) -> bool {
+        !self.older_logs.is_empty() && sequence.before_gap.is_none()
+    }
+
+    /// Asks for older logs until they begin before the moment.
+    pub(crate) fn reach(&self, moment: Moment) -> Result<(), TimelineError> {
+        let first = self.logs.first();
+        let is_short = first.is_none_or(|it| moment.is_reached_by(it.zxid, it.time));
+        self.unless_older_logs(is_short)
+    }
+
+    fn unless_older_logs(&self, are_needed: bool) -> Result<(), TimelineError> {
+        if are_needed && !self.older_logs.is_empty() {
+            return Err(TimelineError::NeedsOlderLogs);
+        }
+        Ok(())
+    }
+
+    /// Reads a snapshot. The outer error asks for it.
+    fn read<T>(
+        &self,
+        snapshot: &Snapshot,
+        read: fn(Format, &mut dyn Read) -> Result<T, ReadError>,
+    ) -> Result<Result<T, ReadError>, TimelineError> {
+        match snapshot {
+            Snapshot::Remote(name) => Err(TimelineError::NeedsSnapshot(name.clone())),
+            Snapshot::Local(index, entry) => Ok(self.containers[*index].read(entry, read)),
+        }
     }
 
     /// Returns the sequence that leads to the committed transaction or, in a copy, to the moment.
     pub(crate) fn sequence(&self, moment: Option<Moment>) -> Result<Sequence, TimelineError> {
+        // Only the content of a snapshot at the start of an epoch shows whether it covers a gap.
+        let first = self.logs.first().map_or(i64::MAX, |it| it.zxid);
+        for (zxid, snapshot) in &self.snapshots {
+            if first < *zxid
+                && zxid.trailing_zeros() >= 32
+                && let Snapshot::Remote(name) = snapshot
+            {
+                return Err(TimelineError::NeedsSnapshot(name.clone()));
+            }
+        }
         let mut found: Option<Sequence> = None;
         let mut progress = Progress::transient(self.ui);
         let ends_with_damage = self.logs.visit_with_damage(|next, follows_damage| {
@@ -129,6 +249,7 @@ impl<'a> Timeline<'a> {
             let sequence = continued.unwrap_or_else(|| Sequence::start(next, found));
             found = Some(sequence.append(next, moment));
         })?;
+        self.unless_older_logs(found.is_none())?;
         let sequence = found.ok_or(TimelineError::NoLog)?;
         match self.committed {
             Some(it) if !self.continues(sequence.last, it.saturating_add(1), ends_with_damage) => {
@@ -154,13 +275,10 @@ impl<'a> Timeline<'a> {
             || follows(zxid, next)
                 && !follows_damage
                 // The first zxid of an epoch belongs to no transaction.
-                && between.all(|(name, entry)| {
-                    name.trailing_zeros() >= 32 && self.facts(entry).is_ok_and(has_same_tree)
+                && between.all(|(name, snapshot)| {
+                    name.trailing_zeros() >= 32
+                        && self.read(snapshot, SnapshotFacts::read).is_ok_and(|it| it.is_ok_and(has_same_tree))
                 })
-    }
-
-    fn facts(&self, snapshot: &Entry) -> Result<SnapshotFacts, ReadError> {
-        self.container.read(snapshot, SnapshotFacts::read)
     }
 
     pub(crate) fn visit(
@@ -175,7 +293,7 @@ impl<'a> Timeline<'a> {
 
     /// Returns the snapshots from which the sequence continues, the newest first. `None` stands for
     /// the initial tree, of which ZooKeeper 3.4 writes no snapshot.
-    fn bases(&self, sequence: &Sequence) -> Vec<(i64, Option<&Entry>)> {
+    fn bases(&self, sequence: &Sequence) -> Vec<(i64, Option<&Snapshot>)> {
         let first = sequence.first.zxid;
         let all = self.snapshots.iter().map(|(zxid, it)| (*zxid, Some(it)));
         let initial = FIRST_TRANSACTIONS.contains(&first).then_some((0, None));
@@ -183,6 +301,8 @@ impl<'a> Timeline<'a> {
         // A snapshot from before a gap can seem to precede the first transaction of an epoch.
         let preceding =
             preceding.filter(|it| sequence.before_gap.is_none_or(|last| last.zxid < it.0));
+        // So can one whose own epoch goes on in logs that have not been added.
+        let preceding = preceding.filter(|it| !self.has_older_logs(sequence) || it.0 == first - 1);
         all.filter(|it| first <= it.0)
             .chain(preceding.filter(|it| follows(it.0, first)))
             .collect()
@@ -194,11 +314,20 @@ impl<'a> Timeline<'a> {
         &self,
         sequence: &Sequence,
     ) -> Result<(i64, LogPosition), TimelineError> {
-        let mut oldest_first = self.bases(sequence).into_iter().rev();
-        let oldest = oldest_first.find_map(|(zxid, entry)| match entry {
-            Some(entry) => Some((zxid, self.facts(entry).ok()?.highest_zxid.max(zxid))),
-            None => Some((zxid, zxid)),
-        });
+        let mut oldest = None;
+        for (zxid, snapshot) in self.bases(sequence).into_iter().rev() {
+            oldest = match snapshot {
+                Some(it) => self
+                    .read(it, SnapshotFacts::read)?
+                    .ok()
+                    .map(|it| (zxid, it.highest_zxid.max(zxid))),
+                None => Some((zxid, zxid)),
+            };
+            if oldest.is_some() {
+                break;
+            }
+        }
+        self.unless_older_logs(oldest.is_none() && self.has_older_logs(sequence))?;
         let (snapshot, reached) = oldest.ok_or(TimelineError::NoSnapshot)?;
         let reached = if sequence.starts_at(snapshot) {
             reached
@@ -223,6 +352,7 @@ impl<'a> Timeline<'a> {
         source: &Source<'_>,
         folder: &Path,
     ) -> Result<Backup, TimelineError> {
+        self.reach(moment)?;
         let sequence = self.sequence(Some(moment))?;
         let last = sequence.last.position;
         let is_known = match moment {
@@ -245,6 +375,7 @@ impl<'a> Timeline<'a> {
         }
         // A snapshot can hold parts of later transactions, which only a digest is sure to reveal.
         if state.is_some_and(|it| it.digest.is_none()) {
+            self.unless_older_logs(self.has_older_logs(&sequence))?;
             bases.reverse();
         }
         // A second snapshot shows whether a mismatch is the fault of the first.
@@ -263,6 +394,7 @@ impl<'a> Timeline<'a> {
                 None => {}
             }
         }
+        self.unless_older_logs(self.has_older_logs(&sequence))?;
         match (mismatched, sequence.before_gap) {
             (Some(backup), _) => Ok(backup),
             (None, Some(last)) if self.committed.is_none() && state.is_none() => {
@@ -281,7 +413,7 @@ impl<'a> Timeline<'a> {
         &self,
         sequence: &Sequence,
         moment: Moment,
-        base: (i64, Option<&Entry>),
+        base: (i64, Option<&Snapshot>),
         source: &Source<'_>,
         folder: &Path,
     ) -> Result<(), TimelineError> {
@@ -305,20 +437,22 @@ impl<'a> Timeline<'a> {
     /// transaction `limit` or of a later one.
     fn replay(
         &self,
-        (zxid, snapshot): (i64, Option<&Entry>),
+        (zxid, snapshot): (i64, Option<&Snapshot>),
         limit: i64,
         state: Option<TreeState>,
         source: &Source<'_>,
         folder: &Path,
-    ) -> Result<Option<Backup>, ReadError> {
+    ) -> Result<Option<Backup>, TimelineError> {
         if limit <= zxid {
             return Ok(None);
         }
-        let (mut tree, own_digest) = match snapshot.map(|it| self.container.read(it, copy_snapshot))
+        let (mut tree, own_digest) = match snapshot
+            .map(|it| self.read(it, copy_snapshot))
+            .transpose()?
         {
             None => (write_initial_tree(TempFile::new()?)?.finish()?, None),
             Some(Ok((tree, facts))) if facts.highest_zxid < limit => (tree, facts.digest),
-            Some(Err(why)) if !why.is_damage() => return Err(why),
+            Some(Err(why)) if !why.is_damage() => return Err(why.into()),
             Some(_) => return Ok(None),
         };
         let (last, digest) = match state {
@@ -327,7 +461,13 @@ impl<'a> Timeline<'a> {
         };
         let history = self.logs.range(self.ui, zxid, last);
         let tree = &mut Metered::new(self.ui, &mut tree);
-        archive_writer::replay(source.clone(), tree, &history, digest, folder).map(Some)
+        Ok(Some(archive_writer::replay(
+            source.clone(),
+            tree,
+            &history,
+            digest,
+            folder,
+        )?))
     }
 }
 

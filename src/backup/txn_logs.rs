@@ -18,6 +18,7 @@ use crate::backup::container::file_listing::MAX_LOG;
 use crate::backup::incomplete_data::Flaw;
 use crate::backup::read_error::ReadError;
 use crate::backup::temp_file::TempFile;
+use crate::ensemble::moment::LogPosition;
 use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::format::units::size;
@@ -31,11 +32,14 @@ use crate::zookeeper::snapshot::txn_log::Ending;
 /// The number of gaps after which no more are recorded.
 const MAX_GAPS: usize = 100;
 
+const BUFFER_SIZE: usize = 256 << 10;
+
+#[derive(Default)]
 pub(super) struct Logs {
     /// The snapshot's zxid.
     start: i64,
-    /// Each transaction's length and bytes.
-    spool: File,
+    /// Each transaction's length and bytes, in a file for each batch of logs.
+    spools: Vec<File>,
     segments: Vec<Segment>,
 }
 
@@ -44,6 +48,8 @@ struct Segment {
     name: String,
     /// The zxid of the log's first intact transaction, or else the one in its name.
     number: i64,
+    first: Option<LogPosition>,
+    spool: usize,
     bytes: Range<u64>,
     ending: Ending,
 }
@@ -103,23 +109,26 @@ impl Logs {
         start: i64,
         on_error: fn(ReadError) -> Result<Ending, ReadError>,
     ) -> Result<Self, ReadError> {
-        let mut spool = BufWriter::new(TempFile::new()?);
+        let mut spool = BufWriter::with_capacity(BUFFER_SIZE, TempFile::new()?);
         let mut position = 0;
         let mut segments = container.read_all(entries, |entry, _, content| {
             let begin = position;
             let mut content = content.take(MAX_LOG + 1);
             let mut intact = txn_log::HEAD;
-            let mut first_verified: Option<i64> = None;
-            let ending = txn_log::read(BufReader::new(&mut content), |transaction, bytes| {
-                first_verified.get_or_insert(transaction.zxid);
-                intact += txn_log::FRAMING + bytes.len();
-                if start < transaction.zxid {
-                    spool.write_all(&bytes.len().to_ne_bytes())?;
-                    spool.write_all(bytes)?;
-                    position += (size_of::<usize>() + bytes.len()) as u64;
-                }
-                Ok(())
-            });
+            let mut first: Option<LogPosition> = None;
+            let ending = txn_log::read(
+                BufReader::with_capacity(BUFFER_SIZE, &mut content),
+                |transaction, bytes| {
+                    first.get_or_insert(transaction.position());
+                    intact += txn_log::FRAMING + bytes.len();
+                    if start < transaction.zxid {
+                        spool.write_all(&bytes.len().to_ne_bytes())?;
+                        spool.write_all(bytes)?;
+                        position += (size_of::<usize>() + bytes.len()) as u64;
+                    }
+                    Ok(())
+                },
+            );
             if content.limit() == 0 {
                 return Err(ReadError::Limit(format!(
                     "it has more than {}, which is the limit",
@@ -136,7 +145,9 @@ impl Logs {
             });
             Ok(Segment {
                 name: entry.path.clone(),
-                number: first_verified.or(entry.zxid()).unwrap_or(0),
+                number: first.map(|it| it.zxid).or(entry.zxid()).unwrap_or(0),
+                first,
+                spool: 0,
                 bytes: begin..position,
                 ending: ending.or_else(on_error)?,
             })
@@ -145,9 +156,25 @@ impl Logs {
         let spool = spool.into_inner().map_err(io::Error::from)?.finish()?;
         Ok(Self {
             start,
-            spool,
+            spools: vec![spool],
             segments,
         })
+    }
+
+    pub(super) fn extend(&mut self, other: Self) {
+        let offset = self.spools.len();
+        self.spools.extend(other.spools);
+        let moved = |it: Segment| Segment {
+            spool: it.spool + offset,
+            ..it
+        };
+        self.segments.extend(other.segments.into_iter().map(moved));
+        self.segments.sort_by_key(|it| it.number);
+    }
+
+    /// Returns the position of the first transaction.
+    pub(super) fn first(&self) -> Option<LogPosition> {
+        self.segments.iter().find_map(|it| it.first)
     }
 
     pub(super) fn continuity(&self, expected: BTreeSet<i64>) -> io::Result<Continuity> {
@@ -213,7 +240,7 @@ impl Logs {
         mut last: i64,
         mut visit: impl FnMut(&Transaction, usize),
     ) -> io::Result<i64> {
-        let mut spool = BufReader::new(&self.spool);
+        let mut spool = BufReader::with_capacity(BUFFER_SIZE, &self.spools[segment.spool]);
         spool.seek(SeekFrom::Start(segment.bytes.start))?;
         let mut records = spool.take(segment.bytes.end - segment.bytes.start);
         let mut bytes: Vec<u8> = Vec::new();
@@ -251,12 +278,8 @@ struct LogRange<'a> {
 impl History for LogRange<'_> {
     fn visit(&self, visit: &mut dyn FnMut(&Transaction)) -> io::Result<i64> {
         let (mut progress, mut visited) = (Progress::transient(self.ui), self.after);
-        for segment in self
-            .logs
-            .segments
-            .iter()
-            .filter(|it| it.number <= self.last)
-        {
+        let segments = self.logs.segments.iter();
+        for segment in segments.filter(|it| it.number <= self.last && self.after < self.last) {
             visited = self.logs.visit_segment(segment, visited, |it, _| {
                 if it.zxid <= self.last {
                     progress.count("replayed", || format!("up to {:#x}", it.zxid));

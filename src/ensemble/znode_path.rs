@@ -6,7 +6,7 @@ use std::fmt;
 use std::str::FromStr;
 
 /// The subtree that ZooKeeper itself maintains.
-const RESERVED: &str = "/zookeeper";
+pub(crate) const RESERVED: &str = "/zookeeper";
 
 /// A znode's path. The default is the root, which is stored as the empty string, as in a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -274,6 +274,12 @@ impl Ui {
         Ok(Some(answer.trim().to_owned()))
     }
 
+    /// Returns the number of lines on a screen, if stdout is a terminal.
+    pub(crate) fn screen_height(&self) -> Option<usize> {
+        self.stdout_is_terminal()
+            .then(|| self.screen().console.height())
+    }
+
     pub(crate) fn stdout_is_terminal(&self) -> bool {
         self.screen().console.is_terminal(Stream::Out)
     }

@@ -126,9 +126,8 @@ enum AnyCommand {
     InSession(Box<ZnodeCommand>),
     /// List the logged changes in a subtree, to undo a deletion
     ///
-    /// Reads the transaction logs of one server, which needs pods/exec. Restart no server first,
-    /// because a start purges old logs. To undo another change than the suggested one, pass its
-    /// transaction to `backup --before`.
+    /// Reads the transaction logs of one server, the newest first, which needs pods/exec. To undo
+    /// another change than the suggested one, pass its transaction to `backup --before`.
     History(HistoryArgs),
 }
 

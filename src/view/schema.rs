@@ -53,7 +53,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("znode-acl-audit", schema::<AuditView>()),
         ("znode-acl-list", schema::<AclList>()),
         ("znode-event", schema::<EventView>()),
-        ("znode-history", schema::<HistoryView>()),
+        ("znode-history", schema::<HistoryView<'_>>()),
         ("znode-list", schema::<ZnodeList>()),
         ("znode-quota-list", schema::<QuotaList>()),
         ("znode-usage", schema::<UsageView>()),

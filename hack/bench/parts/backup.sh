@@ -106,15 +106,17 @@ part_reader() {
 # Reads the logs of 100,000 transactions, and then of a million.
 part_history() {
     local added round
-    recreate --replicas 1 --config autopurge.snapRetainCount=100
+    recreate --replicas 1
     for added in 100000 900000; do
         client churn "/$added" "$added"
         for ((round = 0; round < rounds; round++)); do
             profile "history-$added" znode history bench /
+            profile "recent-$added" znode history bench / --since 0s
             profile "before-$added" backup bench --before 0s --file /dev/null
         done
     done
     row s history-900000 '`znode history` of a million transactions' history-100000 '100,000 transactions'
+    row s recent-900000 '`znode history --since 0s` with a million transactions' recent-100000 '100,000 transactions'
     row s before-900000 '`backup --before` with a million transactions' before-100000 '100,000 transactions'
     row MB history-900000-memory 'Peak memory of `znode history` with a million changes'
     row MB before-900000-memory 'Peak memory of `backup --before` with a million transactions'

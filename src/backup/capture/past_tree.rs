@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use jiff::SignedDuration;
-
 use crate::backup::archive_writer::Backup;
 use crate::backup::capture::BackupCapture;
 use crate::backup::capture::timeout_error;
 use crate::backup::input_source::BackupSource;
 use crate::backup::server_logs::ServerLogs;
+use crate::backup::server_logs::Start;
 use crate::backup::server_logs::copy_hints;
+use crate::backup::server_logs::past_moment;
 use crate::backup::server_logs::unavailable;
 use crate::backup::timeline::Timeline;
 use crate::backup::timeline::TimelineError;
@@ -30,19 +30,11 @@ impl BackupCapture<'_> {
         disk: Option<&BackupSource>,
         timeout: Duration,
     ) -> Result<Backup, Error> {
-        let (ui, cluster) = (self.context.ui, self.context.cluster);
+        let ui = self.context.ui;
         let (source, _) = self.source(disk.is_some()).await;
-        // The leader dates the transactions, and the API server's clock is the closest to its own.
-        let offset = SignedDuration::from_secs(cluster.clock_offset());
-        let now = self.now.checked_add(offset).unwrap_or(self.now);
-        let moment = requested.resolve(now);
-        if matches!(moment, Moment::Time(time) if now < time) {
-            let text = format!("{moment} is in the future: it is now {now:.0}");
-            return Err(Error::new(Kind::Usage, text)
-                .hint("check the time zone, or give an age such as --before 10m"));
-        }
+        let moment = past_moment(self.context, requested, self.now, "--before")?;
         let mut backup = match disk {
-            Some(disk) => Timeline::open(ui, disk, None)
+            Some(disk) => Timeline::open(ui, disk)
                 .and_then(|it| it.tree_before(moment, &source, self.folder))
                 .map_err(|why| self.refusal(moment, Some(disk), why))?,
             None => self.replay_any_server(moment, source, timeout).await?,
@@ -66,7 +58,7 @@ impl BackupCapture<'_> {
         let mut mismatched: Option<Backup> = None;
         for server in servers {
             source.version = server.status.version.map(|it| it.to_string());
-            let replayed = server.read(self.context, |timeline| {
+            let replayed = server.read(self.context, Start::NewestLog, |timeline| {
                 match timeline.tree_before(moment, &source, self.folder) {
                     Err(why @ (TimelineError::TooEarly { .. } | TimelineError::NotYet(_))) => {
                         Ok(Err(why))

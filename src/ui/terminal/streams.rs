@@ -65,6 +65,13 @@ impl Console {
         }
     }
 
+    /// The terminal height in lines, or 24 without a terminal.
+    pub(crate) fn height(&self) -> usize {
+        let size = matches!(self, Self::Process(_)).then(terminal_size::terminal_size);
+        size.flatten()
+            .map_or(24, |(_, height)| usize::from(height.0))
+    }
+
     /// The terminal width in columns, or 80 without a terminal.
     pub(crate) fn width(&self) -> usize {
         match self {

@@ -7,7 +7,9 @@ use std::path::PathBuf;
 use clap::Args;
 
 use crate::ensemble::EnsembleName;
+use crate::ensemble::moment::RequestedMoment;
 use crate::ensemble::znode_path::ZnodePath;
+use crate::flags::backup::parse_moment;
 use crate::flags::dry_run::DryRun;
 use crate::flags::exclusion::Exclusion;
 use crate::flags::value_parsers;
@@ -95,6 +97,10 @@ pub(super) struct HistoryArgs {
     /// Path of the znode, which need not exist any more
     #[arg(id = "znode", value_name = "PATH", value_parser = znode_path, default_value = "/")]
     pub(super) path: ZnodePath,
+    /// List the changes since this time (2027-03-01T14:05:00Z), age (10m) or transaction (0x…)
+    /// [default: one screen on a terminal, and otherwise all]
+    #[arg(long, value_name = "MOMENT", value_parser = parse_moment)]
+    pub(super) since: Option<RequestedMoment>,
     /// Output format: json, yaml, name, jsonpath=…, custom-columns=…
     #[arg(
         short = 'o',

@@ -2,19 +2,20 @@
 
 use schemars::JsonSchema;
 use serde::Serialize;
+use serde::Serializer;
 
 use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
 use crate::ensemble::moment::LogPosition;
 use crate::ui::Cell;
 use crate::ui::Table;
-use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::ui::format::table;
 use crate::view::API_VERSION;
 use crate::view::znode::owner::OwnerView;
 use crate::view::znode::owner::Owners;
 use crate::zookeeper::snapshot::change_history::ChangeKind;
+use crate::zookeeper::snapshot::change_history::Changes;
 use crate::zookeeper::snapshot::change_history::LoggedChange;
 
 const HEADERS: [&str; 7] = [
@@ -28,10 +29,10 @@ const HEADERS: [&str; 7] = [
 ];
 
 /// The logged changes at and below a znode.
-#[derive(Clone, Debug, JsonSchema, Serialize)]
+#[derive(JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "ZnodeHistory", deny_unknown_fields)]
-pub(crate) struct HistoryView {
+pub(crate) struct HistoryView<'a> {
     /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -42,10 +43,36 @@ pub(crate) struct HistoryView {
     server: u8,
     /// The first transaction that was read.
     since: MomentView,
-    /// The earliest moment that `backup --before` accepts.
+    /// The earliest moment in the logs that were read that `backup --before` accepts.
     earliest: MomentView,
     /// The changes, the oldest first.
-    items: Vec<ChangeView>,
+    #[schemars(with = "Vec<ChangeView>")]
+    items: Items<'a>,
+}
+
+/// The changes that end at or after a transaction. There can be millions, so each is formatted when it
+/// is printed.
+pub(crate) struct Items<'a> {
+    pub(crate) changes: &'a Changes,
+    pub(crate) since: i64,
+    /// How many of the oldest are left out.
+    pub(crate) skipped: usize,
+    pub(crate) clients: &'a Owners,
+}
+
+impl Items<'_> {
+    fn iter(&self) -> impl Iterator<Item = ChangeView> + Clone {
+        let shown = self.changes.iter().filter(|it| self.since <= it.end.zxid);
+        shown
+            .skip(self.skipped)
+            .map(|it| ChangeView::new(&it, self.clients))
+    }
+}
+
+impl Serialize for Items<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.iter())
+    }
 }
 
 /// A point in the logs.
@@ -92,7 +119,7 @@ impl From<LogPosition> for MomentView {
 }
 
 impl ChangeView {
-    fn new(change: &LoggedChange, clients: &Owners) -> Self {
+    fn new(change: &LoggedChange<'_>, clients: &Owners) -> Self {
         let MomentView { time, zxid } = change.start.into();
         Self {
             time,
@@ -108,33 +135,29 @@ impl ChangeView {
                 ChangeKind::Expired => "expired",
             },
             znodes: change.znodes,
-            path: change.path.to_string(),
+            path: change.path().to_string(),
         }
     }
 
-    fn row(&self) -> [String; 7] {
-        let client = self
-            .client
-            .as_ref()
-            .map(|it| it.pod.as_ref().unwrap_or(&it.address));
+    fn row(self) -> [String; 7] {
+        let client = self.client.map(|it| it.pod.unwrap_or(it.address));
         [
-            self.time.clone(),
+            self.time,
             self.zxid.to_string(),
-            self.session.clone(),
-            client.map_or("unknown", String::as_str).to_owned(),
+            self.session,
+            client.unwrap_or_else(|| "unknown".to_owned()),
             self.r#type.to_owned(),
             self.znodes.to_string(),
-            self.path.clone(),
+            self.path,
         ]
     }
 }
 
-impl HistoryView {
+impl<'a> HistoryView<'a> {
     pub(crate) fn new(
         server: ServerId,
         [since, earliest]: [LogPosition; 2],
-        changes: &[LoggedChange],
-        clients: &Owners,
+        items: Items<'a>,
     ) -> Self {
         Self {
             api_version: API_VERSION,
@@ -142,33 +165,28 @@ impl HistoryView {
             server: server.get(),
             since: since.into(),
             earliest: earliest.into(),
-            items: changes
-                .iter()
-                .map(|it| ChangeView::new(it, clients))
-                .collect(),
+            items,
         }
+    }
+
+    /// Returns the lines of the table, which are too many for a [`Table`].
+    pub(crate) fn lines(&self, headers: bool) -> impl Iterator<Item = String> {
+        let rows = self.items.iter().map(ChangeView::row);
+        let lines = table::lines([HEADERS.map(str::to_owned)].into_iter().chain(rows));
+        lines.skip(usize::from(!headers || self.items.iter().next().is_none()))
     }
 }
 
-impl View for HistoryView {
+impl View for HistoryView<'_> {
     fn table(&self, _: bool) -> Table {
         let mut table = Table::new(HEADERS);
-        for item in &self.items {
+        for item in self.items.iter() {
             table.row(item.row().map(Cell::new));
         }
         table
     }
 
     fn names(&self) -> Vec<String> {
-        self.items.iter().map(|it| it.path.clone()).collect()
-    }
-
-    /// The logs can have millions of changes, which are too many for a [`Table`].
-    fn text(&self, look: TextOptions) -> String {
-        let rows = self.items.iter().map(ChangeView::row);
-        let lines = table::lines([HEADERS.map(str::to_owned)].into_iter().chain(rows));
-        lines
-            .skip(usize::from(!look.headers || self.items.is_empty()))
-            .collect()
+        self.items.iter().map(|it| it.path).collect()
     }
 }

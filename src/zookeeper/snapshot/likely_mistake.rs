@@ -3,8 +3,11 @@
 
 use std::collections::HashMap;
 
+use crate::ensemble::znode_path::is_below;
 use crate::zookeeper::snapshot::change_history::ChangeKind;
+use crate::zookeeper::snapshot::change_history::Changes;
 use crate::zookeeper::snapshot::change_history::LoggedChange;
+use crate::zookeeper::snapshot::znode::parent;
 
 /// The longest pause between the deletions of one command, in milliseconds.
 const MAX_PAUSE: i64 = 2_000;
@@ -16,11 +19,11 @@ const EARLIER_ATTEMPTS: i64 = 600_000;
 const ROUTINE_RATIO: u64 = 10;
 
 pub(crate) struct LikelyMistake<'a> {
-    pub(crate) change: LoggedChange,
+    pub(crate) change: LoggedChange<'a>,
     /// The znodes that were created or set during the deletion.
-    pub(crate) concurrent_writes: Vec<&'a LoggedChange>,
+    pub(crate) concurrent_writes: Vec<LoggedChange<'a>>,
     /// The deletions in or beside the subtree that shortly preceded its own, by any session.
-    pub(crate) earlier_deletions: Option<LoggedChange>,
+    pub(crate) earlier_deletions: Option<LoggedChange<'a>>,
     /// The number of later deletions in the subtree, which the restore can undo too.
     pub(crate) later_deletions: usize,
     /// The number of znodes that were created there later, which the restore does not overwrite.
@@ -28,22 +31,24 @@ pub(crate) struct LikelyMistake<'a> {
 }
 
 impl<'a> LikelyMistake<'a> {
-    /// Chooses the latest deletion that is not routine or, without any, the latest change of data.
-    pub(crate) fn find(changes: &'a [LoggedChange]) -> Option<Self> {
-        let restorable = || changes.iter().filter(|it| it.is_restorable());
+    /// Chooses the latest deletion that is not routine or, without any, the latest change of data. It must
+    /// end at or after the transaction `since`.
+    pub(crate) fn find(changes: &'a Changes, since: i64) -> Option<Self> {
+        let restorable = || changes.iter().filter(LoggedChange::is_restorable);
         let deletions = successive_deletions(restorable());
-        let largest = deletions.iter().map(|it| it.znodes).max().unwrap_or(0);
-        let change = deletions
-            .iter()
-            .rfind(|it| largest < it.znodes * ROUTINE_RATIO);
-        let change =
-            change.or_else(|| restorable().rfind(|it| it.kind == ChangeKind::DataChanged))?;
-        let inside = || restorable().filter(|it| it.path.is_within(&change.path));
-        let parent = change.path.parent().filter(|it| !it.is_root());
+        let recent = || deletions.iter().copied().filter(|it| since <= it.end.zxid);
+        let largest = recent().map(|it| it.znodes).max().unwrap_or(0);
+        let change = recent()
+            .rfind(|it| largest < it.znodes * ROUTINE_RATIO)
+            .or_else(|| {
+                restorable().rfind(|it| it.kind == ChangeKind::DataChanged && since <= it.end.zxid)
+            })?;
+        let inside = || restorable().filter(|it| is_below(it.prefix, change.prefix));
+        let parent = parent(change.prefix).filter(|it| !it.is_empty());
         let earlier = deletions.iter().filter(|it| {
             it.start < change.start
                 && change.start.time.saturating_sub(it.end.time) <= EARLIER_ATTEMPTS
-                && it.path.is_within(parent.as_ref().unwrap_or(&change.path))
+                && is_below(it.prefix, parent.unwrap_or(change.prefix))
         });
         let concurrent = inside().filter(|it| {
             matches!(it.kind, ChangeKind::Created | ChangeKind::DataChanged)
@@ -56,9 +61,9 @@ impl<'a> LikelyMistake<'a> {
                 .count()
         };
         Some(Self {
-            change: change.clone(),
+            change,
             concurrent_writes: concurrent.collect(),
-            earlier_deletions: earlier.cloned().reduce(|all, next| joined(&all, &next)),
+            earlier_deletions: earlier.copied().reduce(joined),
             later_deletions: later(ChangeKind::Deleted),
             later_creations: later(ChangeKind::Created),
         })
@@ -66,40 +71,45 @@ impl<'a> LikelyMistake<'a> {
 }
 
 /// Joins the deletions that one session made in a row, such as those of all children of a znode.
-fn successive_deletions<'a>(changes: impl Iterator<Item = &'a LoggedChange>) -> Vec<LoggedChange> {
-    let mut deletions: Vec<LoggedChange> = Vec::new();
+fn successive_deletions<'a>(
+    changes: impl Iterator<Item = LoggedChange<'a>> + Clone,
+) -> Vec<LoggedChange<'a>> {
+    let mut deletions: Vec<LoggedChange<'a>> = Vec::new();
     let mut by_session: HashMap<i64, usize> = HashMap::new();
-    let mut created: HashMap<&str, i64> = HashMap::new();
+    // The last creation of each znode that is deleted at some time.
+    let deleted = changes.clone().filter(|it| it.kind == ChangeKind::Deleted);
+    let mut created: HashMap<&str, Option<i64>> = deleted.map(|it| (it.prefix, None)).collect();
     for change in changes {
         let previous = by_session.remove(&change.session);
-        if change.kind == ChangeKind::Created {
-            created.insert(change.path.prefix(), change.start.zxid);
+        if change.kind == ChangeKind::Created
+            && let Some(zxid) = created.get_mut(change.prefix)
+        {
+            *zxid = Some(change.start.zxid);
         }
         if change.kind != ChangeKind::Deleted {
             continue;
         }
         // The consumer of a queue deletes znodes that did not exist when it began.
-        let creation = created.remove(change.path.prefix());
+        let creation = created.get_mut(change.prefix).and_then(Option::take);
         let previous = previous.filter(|index| {
             let LoggedChange { start, end, .. } = deletions[*index];
             creation < Some(start.zxid) && change.start.time.saturating_sub(end.time) <= MAX_PAUSE
         });
         by_session.insert(change.session, previous.unwrap_or(deletions.len()));
         match previous {
-            Some(index) => deletions[index] = joined(&deletions[index], change),
-            None => deletions.push(change.clone()),
+            Some(index) => deletions[index] = joined(deletions[index], change),
+            None => deletions.push(change),
         }
     }
     deletions
 }
 
 /// Returns one deletion for both, whose path is their common ancestor.
-fn joined(first: &LoggedChange, next: &LoggedChange) -> LoggedChange {
-    let mut both = first.clone();
-    while !next.path.is_within(&both.path)
-        && let Some(parent) = both.path.parent()
+fn joined<'a>(mut both: LoggedChange<'a>, next: LoggedChange<'a>) -> LoggedChange<'a> {
+    while !is_below(next.prefix, both.prefix)
+        && let Some(parent) = parent(both.prefix)
     {
-        both.path = parent;
+        both.prefix = parent;
     }
     both.end = both.end.max(next.end);
     both.znodes += next.znodes;

@@ -421,3 +421,39 @@ async fn real_disks_have_the_logged_digest_at_every_transaction() {
         old.stderr
     );
 }
+
+/// Three logs of one transaction each, and a deletion of `/app` that spans the last two.
+const LONG: &str = "+/old snapshot +/app snapshot +/app/a snapshot +/x snapshot +/y snapshot \
+                    -/app/a snapshot -/app";
+
+#[tokio::test(start_paused = true)]
+async fn a_period_needs_only_its_own_files_and_the_whole_of_a_deletion() {
+    let world = ensemble([&Disk::new(LONG); 3]).await;
+    let history = world.zk("znode history zk --since 0x100000007").await;
+    let rows: Vec<&str> = history.succeeded().stdout.lines().skip(1).collect();
+    assert!(
+        rows.len() == 1 && rows[0].contains("deleted   2 "),
+        "{history}"
+    );
+    assert!(
+        hinted(&history)[0].contains("--before 0x100000006"),
+        "{history}"
+    );
+    assert_eq!(
+        before(&world, "0x100000006").await,
+        "/app /app/a /old /x /y"
+    );
+    let log = world.api.log();
+    assert!(!log.contains("log.100000001") && !log.contains("snapshot.0"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_terminal_gets_one_screen_unless_a_period_is_given() {
+    let steps = Vec::from_iter((0..40).map(|it| format!("+/n{it}"))).join(" ");
+    let world = ensemble([&Disk::new(&steps); 3]).await;
+    let screen = world.on_terminal(200, "znode history zk").await;
+    assert!(screen.lines().count() < 24 && screen.ends_with("/n39\n"));
+    let period = world.on_terminal(200, "znode history zk --since 0x1").await;
+    assert_eq!(period.lines().count(), 41);
+    assert_eq!(world.zk("znode history zk").await.stdout, period);
+}

@@ -6,7 +6,7 @@ use crate::zookeeper::snapshot::likely_mistake::LikelyMistake;
 
 /// Each line is `SECOND SESSION OPERATION…`, and its number is its zxid. An operation is a path
 /// after `+` (create), `e` (create an ephemeral), `=` (set) or `-` (delete), or `!` (end the session).
-fn changes(root: &str, log: &str) -> Vec<LoggedChange> {
+fn changes(root: &str, log: &str) -> Changes {
     let root = root.parse().unwrap();
     let mut collector = ChangeCollector::new(&root);
     for (zxid, line) in (1..).zip(log.split("; ")) {
@@ -39,8 +39,14 @@ fn changes(root: &str, log: &str) -> Vec<LoggedChange> {
     collector.finish()
 }
 
-fn describe(it: &LoggedChange) -> String {
-    format!("{} {:?} {} {}", it.start.zxid, it.kind, it.path, it.znodes)
+fn describe(it: LoggedChange<'_>) -> String {
+    format!(
+        "{} {:?} {} {}",
+        it.start.zxid,
+        it.kind,
+        it.path(),
+        it.znodes
+    )
 }
 
 #[track_caller]
@@ -69,7 +75,7 @@ fn writes_elsewhere_and_of_other_sessions_do_not_split_it() {
         "1 Deleted /a 3; 2 DataChanged / 1; 3 Created /a/c 1",
     );
     let all = changes("/", log);
-    let missed = LikelyMistake::find(&all).unwrap().concurrent_writes;
+    let missed = LikelyMistake::find(&all, 0).unwrap().concurrent_writes;
     assert!(missed.into_iter().map(describe).eq(["3 Created /a/c 1"]));
 }
 
@@ -110,8 +116,9 @@ fn the_likely_mistake_is_the_latest_large_deletion() {
         ("0 1 -/a; 9 2 +/a +/a/x -/a/x", Some("1 Deleted /a 1")),
         ("0 1 +/a; 0 0 -/a", None),
     ] {
-        let found = LikelyMistake::find(&changes("/", log)).map(|it| it.change);
-        assert_eq!(found.as_ref().map(describe).as_deref(), expected, "{log}");
+        let all = changes("/", log);
+        let found = LikelyMistake::find(&all, 0).map(|it| it.change);
+        assert_eq!(found.map(describe).as_deref(), expected, "{log}");
     }
 }
 
@@ -128,11 +135,8 @@ fn earlier_attempts_and_later_deletions_are_found() {
         ),
     ] {
         let all = changes("/", log);
-        let found = LikelyMistake::find(&all).unwrap();
-        assert_eq!(
-            found.earlier_deletions.as_ref().map(describe).as_deref(),
-            earlier
-        );
+        let found = LikelyMistake::find(&all, 0).unwrap();
+        assert_eq!(found.earlier_deletions.map(describe).as_deref(), earlier);
         assert_eq!(found.later_deletions, later, "{log}");
     }
 }
