@@ -24,7 +24,7 @@ use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::account_annotation_flags;
 
-pub(crate) const DEFAULT_TIMEOUT: &str = "10m";
+pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_secs(600);
 
 const DEFAULT_KEEP_COUNT: Option<NonZeroU32> = NonZeroU32::new(7);
 
@@ -55,8 +55,8 @@ pub(crate) struct ScheduleFlags {
     /// `Recipients::parse` must accept these before they are printed or stored.
     #[arg(long)]
     pub(crate) encrypt_to: Vec<String>,
-    #[arg(long, default_value = DEFAULT_TIMEOUT, value_parser = duration)]
-    pub(crate) timeout: Duration,
+    #[arg(long, value_parser = duration)]
+    pub(crate) timeout: Option<Duration>,
 }
 
 /// Parses and validates the arguments that follow `backup NAME`.
@@ -113,7 +113,7 @@ impl ScheduleFlags {
             );
             return Err(Error::new(Kind::Usage, text));
         }
-        if self.timeout.as_secs() == 0 {
+        if self.timeout_seconds() == 0 {
             let text = format!("with a {timeout} below 1s, every scheduled backup would fail");
             return Err(Error::new(Kind::Usage, text).hint(format!(
                 "give the jobs enough time, for example {}",
@@ -143,6 +143,10 @@ impl ScheduleFlags {
         }
     }
 
+    fn timeout_seconds(&self) -> u64 {
+        self.timeout.unwrap_or(DEFAULT_TIMEOUT).as_secs()
+    }
+
     fn account_annotations(&self) -> Labels {
         self.service_account_annotation.iter().cloned().collect()
     }
@@ -162,7 +166,7 @@ impl ScheduleFlags {
         );
         all.extend(account_annotation_flags(&self.account_annotations()));
         all.extend(self.job_flags());
-        if duration(DEFAULT_TIMEOUT).is_ok_and(|it| it.as_secs() == self.timeout.as_secs()) {
+        if self.timeout_seconds() == DEFAULT_TIMEOUT.as_secs() {
             all.retain(|it| !it.starts_with("--timeout="));
         }
         all
@@ -187,7 +191,7 @@ impl ScheduleFlags {
                 .iter()
                 .map(|it| format!("--encrypt-to={}", it.trim())),
         );
-        all.push(format!("--timeout={}s", self.timeout.as_secs()));
+        all.push(format!("--timeout={}s", self.timeout_seconds()));
         all
     }
 }

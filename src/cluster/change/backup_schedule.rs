@@ -30,7 +30,6 @@ use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::SCHEDULE_KEY;
 use crate::manifest::scheduled_backup_record::ScheduleRecord;
-use crate::manifest::scheduled_backup_record::declared_image;
 use crate::observation::object_facts;
 use crate::rights::Holder;
 use crate::rights::binding_name;
@@ -103,15 +102,6 @@ impl Cluster {
             );
         }
         Ok(all)
-    }
-
-    /// Returns the image of the schedule's jobs, or `None` if the ensemble has no schedule.
-    pub(crate) async fn schedule_image(
-        &self,
-        ensemble: &EnsembleName,
-    ) -> Result<Option<String>, Fault> {
-        let ours = self.schedule_cron_job(&self.namespace, ensemble).await?;
-        Ok(ours.as_ref().and_then(declared_image))
     }
 
     fn schedule_object_name(&self, kind: &ApiResource, ensemble: &EnsembleName) -> String {

@@ -1,5 +1,6 @@
 //! Command-line arguments of `backup`.
 
+use clap::ValueEnum;
 use std::num::NonZeroU32;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -86,14 +87,17 @@ pub(crate) struct BackupArgs {
     #[command(flatten)]
     pub(super) keep: RetentionFlags,
     /// Maximum time for a server to send the data; without --before, the leader buffers client
-    /// writes in memory meanwhile
-    #[arg(long, default_value = DEFAULT_TIMEOUT, value_name = "DURATION", value_parser = duration)]
-    pub(super) timeout: Duration,
+    /// writes in memory meanwhile [default: 10m]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    pub(super) timeout: Option<Duration>,
     #[command(flatten)]
     pub(super) schedule: ScheduleArgs,
     /// Note the backup where `status` finds it, as the jobs of a schedule do
     #[arg(long, hide = true, conflicts_with = "at")]
     pub(super) record: bool,
+    /// Write the name of the ensemble's newest backup in the folder to this file, and take none
+    #[arg(long, hide = true, value_name = "FILE", conflicts_with_all = ["at", "record"])]
+    pub(super) find_newest: Option<PathBuf>,
 }
 
 /// Which backups stay: each that either flag keeps.
@@ -112,13 +116,14 @@ pub(super) struct RetentionFlags {
 /// The flags of a schedule.
 #[derive(Args, Debug, Default)]
 pub(super) struct ScheduleArgs {
-    /// Schedule backups, in cron format: "0 3 * * *", @daily; none removes the schedule
+    /// Schedule backups, in cron format: "0 3 * * *", @daily; none removes the schedule. An existing
+    /// schedule keeps what the flags omit
     #[arg(long = "schedule", value_name = "CRON|none", value_parser = cron_or_none)]
     pub(super) at: Option<String>,
     /// Destination of scheduled backups: pvc/CLAIM, or s3://BUCKET/FOLDER/
     #[arg(long, value_name = "PLACE", requires = "at", value_parser = backup_schedule::store)]
     pub(super) to: Option<Store>,
-    /// Image of the backup jobs, which must contain kubectl-zk; required in a build from source
+    /// Image of the backup jobs, which must contain kubectl-zk; a new schedule needs it in a build from source
     /// [default: the schedule's custom image, or else this plugin version's image]
     #[arg(
         long,
@@ -129,21 +134,37 @@ pub(super) struct ScheduleArgs {
     pub(super) image: Option<String>,
     /// Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and
     /// AWS_REGION
-    #[arg(long, value_name = "NAME", requires = "to", value_parser = value_parsers::object_name)]
+    #[arg(long, value_name = "NAME", requires = "at", value_parser = value_parsers::object_name)]
     pub(super) s3_secret: Option<String>,
     /// Ephemeral storage of the backup jobs; a bucket needs twice the size of the data
     /// [default: the cluster's default]
-    #[arg(long, value_name = "SIZE", requires = "to", value_parser = quantity::storage)]
+    #[arg(long, value_name = "SIZE", requires = "at", value_parser = quantity::storage)]
     pub(super) ephemeral_storage: Option<Quantity>,
     /// Annotation of the backup jobs' service account, such as their cloud identity (can be repeated)
-    #[arg(long, value_name = "KEY=VALUE", requires = "to", value_parser = backup_schedule::account_annotation)]
+    #[arg(long, value_name = "KEY=VALUE", requires = "at", value_parser = backup_schedule::account_annotation)]
     pub(super) service_account_annotation: Vec<(String, String)>,
-
+    /// Reset a flag of the schedule to its default (can be repeated)
+    #[arg(long, value_enum, value_name = "FLAG", requires = "at")]
+    pub(super) unset: Vec<ScheduleSetting>,
     /// Only show which backups would be written and deleted. With --schedule, print its objects,
     /// which server has the API server check first
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     #[arg(conflicts_with = "record")]
     pub(super) dry_run: DryRun,
+}
+
+// The flags of a schedule that have a default.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(super) enum ScheduleSetting {
+    Keep,
+    KeepDays,
+    Compression,
+    EncryptTo,
+    S3Endpoint,
+    S3Secret,
+    EphemeralStorage,
+    ServiceAccountAnnotation,
+    Timeout,
 }
 
 /// What is done with a backup that exists.
@@ -233,6 +254,10 @@ impl BackupArgs {
         self.offline
             .as_ref()
             .filter(|it| it.against_ensemble().is_none())
+    }
+
+    pub(super) fn timeout(&self) -> Duration {
+        self.timeout.unwrap_or(DEFAULT_TIMEOUT)
     }
 
     pub(super) fn destination(&self) -> Result<DestinationOptions, Error> {

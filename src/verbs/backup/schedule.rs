@@ -1,12 +1,10 @@
 //! `backup --schedule`: creates, updates or deletes the CronJob that takes backups.
 
+use k8s_openapi::api::batch::v1::CronJob;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use clap::ValueEnum as _;
-
-use crate::backup::encryption::Recipients;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::file_warning::look_up_and_warn;
@@ -21,14 +19,14 @@ use crate::ensemble::store;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::backup_schedule;
 use crate::flags::backup_schedule::ScheduleFlags;
 use crate::flags::backup_schedule::retention_flags;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
-use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
-use crate::manifest::scheduled_backup_record::Declared;
+use crate::manifest::scheduled_backup_record::declared_image;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::schedule_flags;
 use crate::ui::Format;
@@ -36,6 +34,7 @@ use crate::ui::Ui;
 use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::LegacyScheduleArgs;
 use crate::verbs::backup::args::NONE;
+use crate::verbs::backup::schedule_settings;
 use crate::verbs::backup::secrets;
 use crate::workflow::backup_schedule::job_image::JobImage;
 use crate::workflow::backup_schedule::objects::documents;
@@ -53,53 +52,76 @@ pub(super) async fn run(
     args: &BackupArgs,
 ) -> Result<Exit, Error> {
     let flags = &args.schedule;
-    let image = JobImage::new(flags.image.as_deref(), RELEASE_IMAGE);
-    let done = match (flags.at.as_deref(), &flags.to, image) {
-        (Some(NONE), None, _) if flags.image.is_none() => {
+    let done = match flags.at.as_deref().unwrap_or(NONE) {
+        NONE if flags.to.is_none() && flags.image.is_none() && flags.unset.is_empty() => {
             delete_schedule(context, name, flags.dry_run).await
         }
-        (Some(NONE), ..) => Err(usage("--schedule none takes neither --to nor --image")),
-        (Some(at), Some(store), Some(image)) => {
-            let complete = complete_flags(args, at, store)?;
-            let current = match image {
-                JobImage::Release(_) => current_image(context, name, flags.dry_run).await?,
-                _ => None,
-            };
-            let image = current.as_deref().map_or(image, |it| image.replacing(it));
-            if matches!(image, JobImage::Kept(_)) && !args.encrypt_to.is_empty() {
-                return Err(usage(
-                    "--encrypt-to needs --image, because the schedule's custom image may be too \
-                     old to encrypt",
-                )
-                .hint(format!(
-                    "add --image with an image of this plugin version; the schedule has {}",
-                    image.name()
-                )));
-            }
-            let mut schedule = complete.to_schedule(name, &context.cluster.namespace, image.name());
-            // Naming the same image again does not make its plugin newer.
-            if matches!(image, JobImage::Kept(_))
-                || flags.dry_run != DryRun::Client
-                    && Some(image.name()) != RELEASE_IMAGE
-                    && context
-                        .cluster
-                        .schedule_image(name)
-                        .await
-                        .is_ok_and(|it| it.as_deref() == Some(image.name()))
-            {
-                schedule.format = context.cluster.schedule_format(name).await;
-            }
-            apply_schedule(context, &schedule, image, args).await
-        }
-        (_, None, Some(_)) => Err(usage("--schedule needs --to")),
-        (_, Some(_), None) => Err(usage(
-            "--schedule needs --image, because only a released binary has a default image",
-        )
-        .hint("build one as image/plugin/README.md describes, and add --image IMAGE")),
-        _ => Err(usage("--schedule needs --to and --image")),
+        NONE => Err(usage(
+            "--schedule none takes none of --to, --image and --unset",
+        )),
+        at => Box::pin(set_schedule(context, name, at, args)).await,
     };
     done.map(|()| Exit::Success)
         .map_err(with_administrator_hint)
+}
+
+async fn set_schedule(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    at: &str,
+    args: &BackupArgs,
+) -> Result<(), Error> {
+    let flags = &args.schedule;
+    if let Some(store) = &flags.to {
+        // Bad input is refused before the cluster is asked.
+        schedule_settings::combine(args, (at, store), None)?;
+    }
+    let job = existing_job(context, name, flags.dry_run).await?;
+    let current = job.as_ref().and_then(declared_image);
+    let earlier = job.as_ref().and_then(schedule_flags);
+    let earlier = earlier.and_then(|it| backup_schedule::parse(&it).ok());
+    let image = match (
+        JobImage::new(flags.image.as_deref(), RELEASE_IMAGE),
+        current.as_deref(),
+    ) {
+        (Some(image), Some(current)) => Some(image.replacing(current)),
+        (image, current) => image.or(current.map(JobImage::Kept)),
+    };
+    let (store, image) = match (
+        flags.to.as_ref().or(earlier.as_ref().map(|it| &it.to)),
+        image,
+    ) {
+        (Some(store), Some(image)) => (store, image),
+        (None, Some(_)) => return Err(usage("--schedule needs --to")),
+        (None, None) => return Err(usage("--schedule needs --to and --image")),
+        (Some(_), None) => {
+            let text =
+                "--schedule needs --image, because only a released binary has a default image";
+            return Err(usage(text)
+                .hint("build one as image/plugin/README.md describes, and add --image IMAGE"));
+        }
+    };
+    let complete = schedule_settings::combine(args, (at, store), earlier.as_ref())?;
+    let encrypted = earlier.as_ref().is_some_and(|it| !it.encrypt_to.is_empty());
+    if matches!(image, JobImage::Kept(_)) && !encrypted && !complete.encrypt_to.is_empty() {
+        return Err(usage(
+            "--encrypt-to needs --image, because the schedule's custom image may be too \
+             old to encrypt",
+        )
+        .hint(format!(
+            "add --image with an image of this plugin version; the schedule has {}",
+            image.name()
+        )));
+    }
+    let mut schedule = complete.to_schedule(name, &context.cluster.namespace, image.name());
+    // Naming the same image again does not make its plugin newer.
+    if current.as_deref() == Some(image.name()) && Some(image.name()) != RELEASE_IMAGE {
+        schedule.format = context.cluster.schedule_format(name).await;
+    }
+    if flags.dry_run == DryRun::None && job.is_some() {
+        confirm_losses(context, earlier.as_ref(), &complete)?;
+    }
+    apply_schedule(context, &schedule, image, flags.dry_run).await
 }
 
 /// `backup schedule`: prints the objects without contacting a cluster.
@@ -130,31 +152,32 @@ pub(super) fn print(ui: &Ui, args: &LegacyScheduleArgs, namespace: &str) -> Resu
     )?)?)
 }
 
-/// Returns the image of the existing schedule. A client-side dry run also works without a cluster.
-async fn current_image(
+/// Returns the CronJob of the existing schedule. A client-side dry run also works without a cluster.
+async fn existing_job(
     context: &Context<'_>,
     name: &EnsembleName,
     dry_run: DryRun,
-) -> Result<Option<String>, Error> {
-    let read = context.cluster.schedule_image(name);
+) -> Result<Option<CronJob>, Error> {
+    let read = context
+        .cluster
+        .schedule_cron_job(&context.cluster.namespace, name);
     if dry_run != DryRun::Client {
-        return read.await.map_err(|it| with_administrator_hint(it.into()));
+        return Ok(read.await?);
     }
-    let Ok(Ok(image)) = tokio::time::timeout(DRY_RUN_TIMEOUT, read).await else {
-        let text = "cannot check for an existing schedule: if one has a custom image, add --image";
+    let Ok(Ok(job)) = tokio::time::timeout(DRY_RUN_TIMEOUT, read).await else {
+        let text = "cannot check for an existing schedule: if there is one, give all its flags and its --image";
         context.ui.warning(text);
         return Ok(None);
     };
-    Ok(image)
+    Ok(job)
 }
 
 async fn apply_schedule(
     context: &Context<'_>,
     schedule: &Schedule<'_>,
     image: JobImage<'_>,
-    args: &BackupArgs,
+    dry_run: DryRun,
 ) -> Result<(), Error> {
-    let dry_run = args.schedule.dry_run;
     value_parsers::check_image(schedule.image)?;
     let name = schedule.ensemble;
     let settings = settings(context, name, dry_run == DryRun::Client).await?;
@@ -181,7 +204,6 @@ async fn apply_schedule(
         context.print_api_warnings();
         return print();
     }
-    check_omitted_flags(context, schedule, args).await?;
     context.cluster.apply_schedule(&documents).await?;
     context.print_api_warnings();
     let (at, store, flags) = (schedule.cron, schedule.store, schedule.flags.join(" "));
@@ -195,7 +217,7 @@ async fn apply_schedule(
         secrets::warn_of_omitted(context.ui, &settings, &registered);
     }
     secrets::warn_of_external_secret(context.ui, &settings);
-    if matches!(store, Store::Bucket(_)) && args.endpoint.url.is_none() {
+    if matches!(store, Store::Bucket(_)) && !flags.contains("--s3-endpoint=") {
         context.ui.hint(
             "the jobs do not get your AWS settings: they write to AWS, unless you add \
              --s3-endpoint, or their Secret has AWS_ENDPOINT_URL",
@@ -234,48 +256,25 @@ async fn registered_secrets(
     }
 }
 
-/// An omitted flag returns to its default. Asks before that ends encryption, and warns if it changes the retention.
-async fn check_omitted_flags(
+/// Asks before an existing schedule stops encrypting, or loses settings that cannot be read.
+fn confirm_losses(
     context: &Context<'_>,
-    schedule: &Schedule<'_>,
-    args: &BackupArgs,
+    earlier: Option<&ScheduleFlags>,
+    new: &ScheduleFlags,
 ) -> Result<(), Error> {
-    let job = context
-        .cluster
-        .schedule_cron_job(schedule.namespace, schedule.ensemble)
-        .await?;
-    let earlier = job.as_ref().and_then(schedule_flags).unwrap_or_default();
-    let dropped = |prefix: &str| {
-        let flags = earlier
-            .iter()
-            .filter(|it| it.starts_with(prefix) && !schedule.flags.contains(it));
-        flags.map(String::as_str).collect::<Vec<_>>().join(" ")
+    let (warning, question) = match earlier {
+        None => (
+            "the schedule's CronJob was edited, so every setting that the flags omit returns to its default",
+            "Replace the schedule?",
+        ),
+        Some(it) if !it.encrypt_to.is_empty() && new.encrypt_to.is_empty() => (
+            "new backups would be unencrypted, and lack the CAs and users",
+            "Stop encrypting the scheduled backups?",
+        ),
+        Some(_) => return Ok(()),
     };
-    if encrypts(&earlier) && !encrypts(&schedule.flags) {
-        context.ui.warning(&format!(
-            "new backups would be unencrypted, and lack the CAs and users; to keep encrypting \
-             them, add {}",
-            dropped("--encrypt-to")
-        ));
-        context.confirm("Stop encrypting the scheduled backups?", "changed")?;
-    }
-    let declared = job.as_ref().and_then(Declared::read).unwrap_or_default();
-    for (key, value) in declared.account_annotations {
-        if !schedule.account_annotations.contains_key(&key) {
-            context.ui.warning(&format!(
-                "the jobs may lose their cloud identity; to keep it, add {}",
-                ACCOUNT_ANNOTATIONS.set_entry(&key, value)
-            ));
-        }
-    }
-    let retention = dropped("--keep");
-    if args.keep.flag().is_none() && !retention.is_empty() {
-        context.ui.warning(&format!(
-            "the schedule had {retention}; unless you add that again, the next job deletes the \
-             backups that the default does not keep"
-        ));
-    }
-    Ok(())
+    context.ui.warning(warning);
+    context.confirm(question, "changed")
 }
 
 /// The settings that the jobs take from the ensemble. A dry run works without the ensemble, and without a cluster.
@@ -327,27 +326,6 @@ async fn delete_schedule(
     }
     context.ui.status("the backups that were made stay");
     Ok(())
-}
-
-fn complete_flags(args: &BackupArgs, at: &str, store: &Store) -> Result<ScheduleFlags, Error> {
-    let method = args.compression.and_then(|it| it.to_possible_value());
-    let flags = ScheduleFlags {
-        schedule: at.to_owned(),
-        to: store.clone(),
-        image: args.schedule.image.clone(),
-        s3_secret: args.schedule.s3_secret.clone(),
-        ephemeral_storage: args.schedule.ephemeral_storage.clone(),
-        service_account_annotation: args.schedule.service_account_annotation.clone(),
-        keep: args.keep.count,
-        keep_days: args.keep.days,
-        compression: method.map(|it| it.get_name().to_owned()),
-        endpoint: args.endpoint.clone(),
-        encrypt_to: args.encrypt_to.clone(),
-        timeout: args.timeout,
-    };
-    flags.check()?;
-    Recipients::parse(&flags.encrypt_to)?;
-    Ok(flags)
 }
 
 /// Suggests an administrator instead of `rbac`, whose Roles never allow creating Roles.

@@ -388,3 +388,37 @@ async fn status_says_that_it_could_not_read_the_schedule() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_repeated_command_keeps_what_its_flags_omit() {
+    let world = World::with_zk().await;
+    let flags = || {
+        let record = world.api.object("configmaps", "zk-backup").unwrap();
+        let record = record["data"]["schedule"].as_str().unwrap();
+        let record: serde_json::Value = serde_json::from_str(record).unwrap();
+        let flags = record["flags"].as_array().unwrap().iter();
+        Vec::from_iter(flags.map(|it| it.as_str().unwrap())).join(" ")
+    };
+    let all = "--keep 90 --keep-days 30 --compression zstd --timeout 1h --ephemeral-storage 2Gi \
+               --s3-endpoint http://localhost:1 --service-account-annotation a=b";
+    world.zk(&format!("{SCHEDULE} {all}")).await.succeeded();
+    let expected = flags().replace("@daily", "@hourly");
+    for line in [
+        &SCHEDULE.replace("@daily", "@hourly"),
+        "backup zk --schedule @hourly",
+    ] {
+        let outcome = world.zk(line).await;
+        assert_eq!(flags(), expected, "{}", outcome.succeeded());
+    }
+    let line = "backup zk --schedule @daily --unset keep-days --unset s3-endpoint --keep 5 \
+                --service-account-annotation c=d";
+    world.zk(line).await.succeeded();
+    assert_eq!(
+        flags(),
+        "--schedule @daily --to=s3://b/zk/ --image=zk:1 --ephemeral-storage=2Gi \
+         --service-account-annotation=a=b --service-account-annotation=c=d --keep=5 \
+         --compression=zstd --timeout=3600s"
+    );
+    let both = world.zk("backup zk --schedule @daily --keep 1 --unset keep");
+    assert_eq!(both.await.exit, Exit::Usage);
+}
