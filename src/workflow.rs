@@ -16,6 +16,7 @@ pub(crate) mod restore;
 pub(crate) mod saved_tree;
 pub(crate) mod scale;
 pub(crate) mod security;
+pub(crate) mod trial_pod;
 pub(crate) mod update;
 pub(crate) mod user;
 pub(crate) mod write_limits;

@@ -112,6 +112,8 @@ template:
           - --yes
           {{- if not .Values.bootstrap }}
           - --bootstrap=false
+          {{- else if eq (toString .Values.bootstrap) "always" }}
+          - --bootstrap=always
           {{- end }}
           {{- if .Values.replaceDisks }}
           - --replace-disks

@@ -314,6 +314,10 @@ impl<'a> BackupDestination<'a> {
     ) -> Result<(), Error> {
         let time = now.as_second().unsigned_abs();
         let mut recipients = self.recipients.clone();
+        if let Some(recipients) = &mut recipients {
+            let origin = secret_index::origin(&backup.manifest.namespace, &backup.manifest.name);
+            recipients.add_stanza(secret_index::ORIGIN_TAG, origin);
+        }
         if self.writes_index
             && let (Some(recipients), Some(secrets)) = (&mut recipients, &backup.secrets)
             && let Some(index) = secret_index::seal(&backup.manifest, secrets.names())

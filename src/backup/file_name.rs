@@ -96,6 +96,15 @@ pub(crate) fn past_stem(ensemble: &str, moment: Moment) -> String {
     }
 }
 
+/// Whether the name is that of a backup of an ensemble of this name, encrypted or not.
+pub(crate) fn is_backup_of(file: &str, ensemble: &str) -> bool {
+    let without_label = file.strip_suffix(".age").and_then(|it| {
+        let (stem, rest) = it.split_once('.')?;
+        Some(format!("{stem}.{}", rest.split_once('.')?.1))
+    });
+    is_generated(without_label.as_deref().unwrap_or(file), ensemble)
+}
+
 /// Returns true if `file` exactly matches a generated name. Renamed backups must not be pruned.
 pub(crate) fn is_generated(file: &str, ensemble: &str) -> bool {
     let rest = file.strip_prefix(&format!("{ensemble}-backup-"));

@@ -20,6 +20,10 @@ use crate::backup::manifest::Manifest;
 /// The tag of the stanza, whose one argument is the nonce and the encrypted names in Base64.
 pub(super) const TAG: &str = "kubectl-zk-secrets";
 
+/// The tag of the stanza with a hash of the namespace and the name. Unlike the UID, they outlast the loss
+/// of the namespace.
+pub(super) const ORIGIN_TAG: &str = "kubectl-zk-origin";
+
 /// The size limit of the names, which keeps the header within what every release reads.
 const MAX_BYTES: usize = 96 << 10;
 
@@ -36,15 +40,28 @@ pub(super) fn seal(manifest: &Manifest, mut names: Vec<String>) -> Option<String
 
 /// Returns the names in the start of a file, if it has an index and is of the ensemble of `made`.
 pub(crate) fn open(made: &Manifest, prefix: &[u8]) -> Option<Vec<String>> {
-    let (start, mut lines) = (format!("-> {TAG} "), prefix.split(|it| *it == b'\n'));
-    let argument = lines.find_map(|it| it.strip_prefix(start.as_bytes()))?;
-    let mut sealed = BASE64_STANDARD.decode(argument).ok()?;
+    let mut sealed = BASE64_STANDARD.decode(argument(prefix, TAG)?).ok()?;
     let (nonce, text) = sealed.split_first_chunk_mut()?;
     let text = key(made)?
         .open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), text)
         .ok()?;
     let names = str::from_utf8(text).ok()?.split_terminator(',');
     Some(names.map(str::to_owned).collect())
+}
+
+/// Returns the argument of the stanza [`ORIGIN_TAG`].
+pub(super) fn origin(namespace: &str, name: &str) -> String {
+    BASE64_STANDARD.encode(digest(&SHA256, format!("{namespace}/{name}").as_bytes()))
+}
+
+/// Whether an encrypted file is of an ensemble of this namespace and name, if its header says so.
+pub(crate) fn is_of(prefix: &[u8], namespace: &str, name: &str) -> Option<bool> {
+    Some(argument(prefix, ORIGIN_TAG)? == origin(namespace, name).as_bytes())
+}
+
+fn argument<'a>(prefix: &'a [u8], tag: &str) -> Option<&'a [u8]> {
+    let (start, mut lines) = (format!("-> {tag} "), prefix.split(|it| *it == b'\n'));
+    lines.find_map(|it| it.strip_prefix(start.as_bytes()))
 }
 
 fn key(manifest: &Manifest) -> Option<LessSafeKey> {

@@ -1,6 +1,8 @@
 //! The objects for scheduled backups: a CronJob, its service account, and the ConfigMap that
 //! records the last backup.
 
+use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::core::v1::PodTemplateSpec;
 use std::fmt;
 
 use k8s_openapi::api::batch::v1::CronJob;
@@ -147,12 +149,7 @@ impl Schedule<'_> {
     /// Builds the CronJob, which never runs two backups at once. Its pods take their admission and
     /// scheduling settings from the servers' `settings`.
     pub(crate) fn cron_job(&self, settings: &Ensemble) -> CronJob {
-        let pod = helper_pods::template(
-            settings,
-            self.pod(settings),
-            self.container(settings),
-            &["kubectl-zk", "--version"],
-        );
+        let pod = self.template(settings, "--record");
         let declared = Declared {
             image: self.image.to_owned(),
             ephemeral_storage: self.ephemeral_storage.map(ToString::to_string),
@@ -181,6 +178,21 @@ impl Schedule<'_> {
             }),
             status: None,
         }
+    }
+
+    /// Builds a pod like a job's, whose termination message is the name of the newest backup.
+    pub(crate) fn search_pod(&self, settings: &Ensemble) -> Pod {
+        let template = self.template(settings, "--find-newest=/dev/termination-log");
+        Pod {
+            metadata: template.metadata.unwrap_or_default(),
+            spec: template.spec,
+            status: None,
+        }
+    }
+
+    fn template(&self, settings: &Ensemble, task: &str) -> PodTemplateSpec {
+        let (pod, container) = (self.pod(settings), self.container(settings, task));
+        helper_pods::template(settings, pod, container, &["kubectl-zk", "--version"])
     }
 
     /// Returns the metadata shared by all objects of the schedule.
@@ -222,7 +234,7 @@ impl Schedule<'_> {
         volume
     }
 
-    fn container(&self, settings: &Ensemble) -> Container {
+    fn container(&self, settings: &Ensemble, task: &str) -> Container {
         let (place, mount) = match self.store {
             Store::Claim(_) => (BACKUP_DIR, BACKUP_DIR),
             Store::Bucket(folder) => (folder.as_str(), TEMP_DIR),
@@ -236,7 +248,7 @@ impl Schedule<'_> {
             self.namespace,
             "-o",
             place,
-            "--record",
+            task,
         ];
         let flags = self.flags.iter().map(String::as_str);
         let keys = |secret: &str| EnvFromSource {

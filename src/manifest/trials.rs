@@ -47,10 +47,9 @@ pub(crate) fn shrunk(mut pod: Pod) -> Pod {
 }
 
 /// Returns a pod without a disk, which succeeds if the image has the commands that start a server.
-pub(crate) fn image_pod(ensemble: &Ensemble, name: String, node: Option<&str>) -> Option<Pod> {
+pub(crate) fn image_pod(ensemble: &Ensemble, node: Option<&str>) -> Option<Pod> {
     let script = "command -v zkServer.sh || { echo 'it has no zkServer.sh in its PATH'; exit 1; }";
     let mut pod = helper_pod(ensemble, ServerId::any(1), script, &[])?;
-    pod.metadata.name = Some(name);
     let spec = pod.spec.as_mut()?;
     spec.node_name = node.map(str::to_owned);
     // It must not preempt another pod.

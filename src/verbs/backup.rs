@@ -4,9 +4,11 @@
 mod args;
 pub(super) mod diff;
 mod earlier_secrets;
+mod newest;
 mod offline_dispatch_and_verify;
 mod prune;
 mod schedule;
+mod schedule_settings;
 mod secrets;
 mod show;
 mod txn_log_inspection;
@@ -26,6 +28,7 @@ use crate::backup::destination::Sink;
 use crate::backup::input_source::BackupSource;
 use crate::backup::manifest::Manifest;
 use crate::backup::server_logs::READ_LOGS_NEEDS;
+use crate::cluster::Fault;
 use crate::engine::Context;
 use crate::engine::copied_job;
 use crate::engine::invocation::Invocation;
@@ -97,6 +100,16 @@ pub(crate) const BEFORE: VerbSpec = VerbSpec::subcommand("backup.before", READ_L
 
 /// Runs `backup` or one of its subcommands. Only those that need the cluster connect to it.
 pub(crate) async fn dispatch(invocation: &Invocation<'_>, args: BackupArgs) -> Result<Exit, Error> {
+    if let Some((name, report)) = args.name.as_ref().zip(args.find_newest.as_ref()) {
+        let namespace = invocation.namespace().map_err(Fault::from)?;
+        return Box::pin(newest::run(
+            invocation.ui,
+            (&namespace, name),
+            &args,
+            report,
+        ))
+        .await;
+    }
     match args.offline() {
         Some(command) => offline_dispatch_and_verify::run(invocation, command).await,
         None => run(&invocation.context().await?, args).await,
@@ -185,7 +198,7 @@ async fn back_up(
             let (backup, summary) = capture.copy_disk(&open_disk(ui, path, args).await?).await?;
             (backup, Some(summary))
         }
-        (None, None) => (capture.copy_leader(args.timeout).await?, None),
+        (None, None) => (capture.copy_leader(args.timeout()).await?, None),
     };
     let is_uncompared = record_doubts(context, name, args, &place, &mut backup.manifest).await;
     let mut earlier = Box::pin(EarlierSecrets::read(&place, &backup.manifest)).await;
@@ -269,7 +282,7 @@ async fn recover(
         None => None,
     };
     capture
-        .copy_before(moment, disk.as_ref(), args.timeout)
+        .copy_before(moment, disk.as_ref(), args.timeout())
         .await
 }
 

@@ -2,6 +2,7 @@
 
 pub(crate) mod certificates;
 pub(crate) mod desired;
+mod earlier_backups;
 mod hold;
 pub(crate) mod lookup;
 pub(crate) mod monitoring;

@@ -108,12 +108,13 @@ impl Cluster {
         ensemble: &Ensemble,
         name: String,
     ) -> Result<ConfigMap, Fault> {
-        let intent = self.api::<ConfigMap>().get(&ensemble.name.intent()).await?;
+        let intent = self.get::<ConfigMap>(&ensemble.name.intent()).await?;
         let marker = ConfigMap {
             metadata: labels::tracked_metadata(ensemble, name, labels::common(&ensemble.name)),
             ..ConfigMap::default()
         };
-        self.create_dependent(&intent, marker).await
+        self.create_dependent(&intent.unwrap_or_default(), marker)
+            .await
     }
 
     /// Creates an object that the garbage collector deletes after `owner`.

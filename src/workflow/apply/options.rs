@@ -1,8 +1,8 @@
 //! The options of `apply`, and those that it gives to the workflows.
 
+use clap::ValueEnum;
 use std::time::Duration;
 
-use clap::ArgAction;
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 
@@ -27,6 +27,13 @@ use crate::workflow::pod_admission::MissingRights;
 use crate::workflow::scale::ScaleOptions;
 use crate::workflow::update::options::UpdateOptions;
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(super) enum Bootstrap {
+    True,
+    False,
+    Always,
+}
+
 #[derive(Args, Clone, Debug)]
 pub(crate) struct ApplyFlags {
     /// Allow deleting the users that the file does not list, or only the named ones
@@ -47,9 +54,10 @@ pub(crate) struct ApplyFlags {
     /// Take ownership of fields that other field managers own
     #[arg(long)]
     pub(super) force_conflicts: bool,
-    /// Whether an ensemble that does not exist may be created without data
-    #[arg(long, action = ArgAction::Set, default_value = "true", num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false")]
-    pub(super) bootstrap: bool,
+    /// Whether an ensemble that does not exist may be created without data; true allows it unless the
+    /// file's backup destination has backups of it
+    #[arg(long, value_enum, hide_possible_values = true, default_value = "true", num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false|always")]
+    pub(super) bootstrap: Bootstrap,
     /// Run unattended: create no ensemble, keep the emergency changes that an unchanged file would
     /// undo, and fail on any critical finding
     #[arg(long)]

@@ -32,6 +32,7 @@ use crate::workflow::apply::hold;
 use crate::workflow::apply::hold::way_to_enforce;
 use crate::workflow::apply::lookup::refusal;
 use crate::workflow::apply::options::ApplyFlags;
+use crate::workflow::apply::options::Bootstrap;
 use crate::workflow::apply::repairs;
 use crate::workflow::apply::survey::Survey;
 use crate::workflow::create;
@@ -224,20 +225,12 @@ pub(super) async fn check_bootstrap(
     name: &EnsembleName,
     seen: Option<&Observed>,
 ) -> Result<(), Error> {
-    if flags.bootstrap && !flags.scheduled || seen.is_some_and(|it| it.sealed.is(&true)) {
+    let may_bootstrap = flags.bootstrap != Bootstrap::False;
+    if may_bootstrap && !flags.scheduled || seen.is_some_and(|it| it.sealed.is(&true)) {
         return Ok(());
     }
 
-    let found = context
-        .cluster
-        .preflight(name, &|_| Ensemble::new(name.clone()))
-        .await?;
-    let has_data = found
-        .existing
-        .claims
-        .values()
-        .any(|it| it.founded.is_some())
-        || seen.is_some_and(|it| it.leader().is_some());
+    let has_data = has_data(context, name).await? || seen.is_some_and(|it| it.leader().is_some());
     let no_bootstrap = match Notation::current() {
         Notation::Chart => "the chart value `bootstrap: false`",
         Notation::Flags | Notation::File => "--bootstrap=false",
@@ -259,7 +252,7 @@ pub(super) async fn check_bootstrap(
             "--scheduled",
         ),
         (false, true) => return Ok(()),
-        (false, false) if flags.bootstrap => (
+        (false, false) if may_bootstrap => (
             "it has never started, and a scheduled run creates no ensemble",
             "--scheduled",
         ),
@@ -273,6 +266,19 @@ pub(super) async fn check_bootstrap(
         .hint(format!(
             "to create it all the same, apply the file without {flag}"
         )))
+}
+
+/// Whether a claim of the ensemble has been part of a quorum.
+pub(super) async fn has_data(context: &Context<'_>, name: &EnsembleName) -> Result<bool, Error> {
+    let found = context
+        .cluster
+        .preflight(name, &|_| Ensemble::new(name.clone()))
+        .await?;
+    Ok(found
+        .existing
+        .claims
+        .values()
+        .any(|it| it.founded.is_some()))
 }
 
 /// Runs the checks of each workflow, as far as the present servers allow.

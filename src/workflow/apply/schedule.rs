@@ -294,7 +294,7 @@ async fn write(
 }
 
 /// Reads the CronJob. That needs no permission unless there is a reason to expect one.
-async fn cron_job(
+pub(super) async fn cron_job(
     context: &Context<'_>,
     name: &EnsembleName,
     is_expected: bool,
@@ -311,7 +311,10 @@ fn existing_flags(job: &CronJob) -> Option<ScheduleFlags> {
 }
 
 /// Returns the declared flags with the image filled in, and that image.
-fn resolve(arguments: &[String], job: Option<&CronJob>) -> Result<(ScheduleFlags, String), Error> {
+pub(super) fn resolve(
+    arguments: &[String],
+    job: Option<&CronJob>,
+) -> Result<(ScheduleFlags, String), Error> {
     let mut flags = backup_schedule::parse(arguments)?;
     Recipients::parse(&flags.encrypt_to)?;
     let (env, earlier) = (Env::from_process(), job.and_then(existing_flags));

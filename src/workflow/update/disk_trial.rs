@@ -31,12 +31,10 @@ use crate::plan::quota_room::claim_usage;
 use crate::plan::quota_room::limits;
 use crate::poll;
 use crate::ui::Progress;
+use crate::workflow::trial_pod::CLEANUP_TIMEOUT;
 
 /// How often the lease is considered for renewal while a volume is provisioned.
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(10);
-
-/// The time for removing a failed trial. It is short because the user may have pressed Ctrl-C.
-pub(super) const CLEANUP_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A claim like the new ones, and a pod that writes to it.
 pub(super) struct Trial {

@@ -1,6 +1,5 @@
 //! Pulls and starts a new image in a temporary pod, before any server stops for it.
 
-use std::cell::RefCell;
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
@@ -15,11 +14,9 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
 use crate::manifest::trials::image_pod;
-use crate::manifest::trials::shrunk;
 use crate::plan::rolling::image_trial;
 use crate::plan::rolling::image_trial::Pull;
-use crate::poll;
-use crate::workflow::update::disk_trial::CLEANUP_TIMEOUT;
+use crate::workflow::trial_pod;
 use crate::workflow::update::options::UpdateOptions;
 
 const PULL_TIMEOUT: Duration = Duration::from_secs(120);
@@ -35,23 +32,15 @@ pub(super) async fn run(
     if options.goes_back || options.force || !image_trial::is_needed(seen, desired) {
         return Ok(());
     }
-    let (Ensemble { name, image, .. }, marker) = (desired, desired.name.image_trial());
+    let Ensemble { name, image, .. } = desired;
     context
         .ui
         .status(&format!("pull image {image} in a temporary pod"));
-    let trial = Box::pin(pull(
-        context,
-        seen,
-        desired,
-        PULL_TIMEOUT.min(options.how.timeout),
-    ));
-    let result = lease.hold_during(trial).await;
-    // The next trial or delete removes what this cannot.
-    let _ = tokio::time::timeout(
-        CLEANUP_TIMEOUT,
-        context.cluster.remove_marker(name, &marker, None),
-    )
-    .await;
+    let pod = image_pod(desired, image_trial::node(seen, desired)).unwrap_or_default();
+    let timeout = PULL_TIMEOUT.min(options.how.timeout);
+    let trial = Box::pin(trial_pod::run(context, seen, desired, pod, timeout));
+    let result = lease.hold_during(trial).await.map(|(pull, _)| pull);
+    trial_pod::remove(context, name).await;
     let why = match result {
         Ok(Pull::Succeeded) => return Ok(()),
         Ok(Pull::Failed(why)) => {
@@ -80,50 +69,4 @@ pub(super) async fn run(
         "the trial is skipped, so whether image {image} can be pulled is unknown: {why}"
     ));
     Ok(())
-}
-
-async fn pull(
-    context: &Context<'_>,
-    seen: &Observed,
-    desired: &Ensemble,
-
-    timeout: Duration,
-) -> Result<Pull, Error> {
-    let (cluster, marker) = (context.cluster, desired.name.image_trial());
-
-    // The pod is deleted through its owner, because a Role for one ensemble does not name it.
-    cluster.remove_marker(&desired.name, &marker, None).await?;
-    let owner = cluster.create_marker(desired, marker.clone()).await?;
-    // The pod of a killed trial may still be terminating, so each has a name of its own.
-    let pod_name = format!(
-        "{marker}-{}",
-        owner.metadata.resource_version.as_deref().unwrap_or("0")
-    );
-    let pod = image_pod(desired, pod_name.clone(), image_trial::node(seen, desired));
-    let pod = pod.unwrap_or_default();
-    match cluster.create_dependent(&owner, shrunk(pod.clone())).await {
-        // A LimitRange or a policy may demand more than the small pod has.
-        Err(fault) if fault.is_rejection() => cluster.create_dependent(&owner, pod).await?,
-        created => created?,
-    };
-    let last = RefCell::new(None);
-    let result: Result<Pull, Error> = poll::until(timeout, || async {
-        let pod = match cluster.image_trial_pod(&pod_name).await {
-            Err(fault) if fault.is_transient() => return Ok(None),
-            pod => pod?,
-        };
-        let seen = Observed {
-            now: cluster.now(),
-            ..seen.clone()
-        };
-        last.replace(pod);
-        Ok(image_trial::result(last.borrow().as_ref(), &seen))
-    })
-    .await;
-    match result {
-        Err(error) if error.kind == Kind::Deadline => {
-            Ok(image_trial::result_at_deadline(last.take().as_ref(), seen))
-        }
-        result => result,
-    }
 }

@@ -1,5 +1,6 @@
 //! `apply` and `diff -f`: the order of the workflows, refusals, interruptions and concurrent runs.
 
+use crate::fake::controllers::PodOutcome;
 use crate::sample::is_exhaustive;
 
 use kubectl_zk::testing::named;
@@ -480,4 +481,30 @@ fn the_role_covers_those_of_its_workflows() {
             );
         }
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn backups_of_a_lost_ensemble_forbid_an_empty_one() {
+    let backup = "backup: {schedule: '@daily', to: 's3://b/zk/', image: 'zk:1'}";
+    let with_search = |outcome: PodOutcome| {
+        let world = empty(3);
+        world.api.store(|it| it.controllers.trial = Some(outcome));
+        world
+    };
+    let world = with_search(PodOutcome::Ended(0, "zk-backup-20270101-030000.tgz"));
+    let refused = apply(&world, backup, "").await;
+    let restore = "create zk --from s3://b/zk/zk-backup-20270101-030000.tgz";
+    assert_says(refused.failed(), restore);
+    assert_says(&refused, "--bootstrap=always");
+    assert_eq!(world.api.names(), empty(3).api.names());
+    apply(&world, backup, "--bootstrap=always")
+        .await
+        .succeeded();
+
+    let world = with_search(PodOutcome::Ended(1, "error: access denied"));
+    let outcome = apply(&world, backup, "").await;
+    assert_says(
+        outcome.succeeded(),
+        "it is unknown whether s3://b/zk/ has backups",
+    );
 }

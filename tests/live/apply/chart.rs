@@ -211,9 +211,14 @@ fn the_recipe_recovers_a_lost_namespace() {
     user.run(&back_up).ok();
 
     user.run("lose_namespace").ok();
-    let refused = user.run(install.lines().last().unwrap()).exits_with(1);
-    for message in [refused.stdout + &refused.stderr, user.run(&logs).ok()] {
-        assert!(message.contains("--from"), "{message}");
+    let upgrade = install.lines().last().unwrap();
+    for (value, text) in [("true", "--from s3://"), ("false", "--from FILE")] {
+        let refused = user
+            .run(&format!("{upgrade} --set bootstrap={value}"))
+            .exits_with(1);
+        for message in [refused.stdout + &refused.stderr, user.run(&logs).ok()] {
+            assert!(message.contains(text), "{message}");
+        }
     }
     assert_eq!(user.run("kubectl get statefulsets,pvc -o name").ok(), "");
 

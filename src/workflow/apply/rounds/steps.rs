@@ -22,6 +22,7 @@ use crate::plan::apply::ownership;
 use crate::plan::apply::unattended::down_before;
 use crate::poll;
 use crate::workflow::apply::certificates;
+use crate::workflow::apply::earlier_backups;
 use crate::workflow::apply::lookup::observe;
 use crate::workflow::apply::lookup::refusal;
 use crate::workflow::apply::monitoring;
@@ -135,6 +136,14 @@ impl Run<'_> {
             && self.begin(survey, seen, pending.clone()).await?.is_none()
         {
             return Ok(());
+        }
+        if seen.is_none() {
+            Box::pin(earlier_backups::check(
+                context,
+                self.flags,
+                &survey.declaration,
+            ))
+            .await?;
         }
         let mut ensemble = survey.origin().clone();
         let is_unused = |it: &Observed| {
