@@ -3,7 +3,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.curator.CuratorZookeeperClient;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -17,11 +16,11 @@ import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Client KIND STRING VALUE [PATH...]: connects with the connection string, writes VALUE and reads it back in another
- * session, then reads each PATH. Prints "wrote PATH" and "read PATH VALUE". KIND is zookeeper, ZooKeeper's own client;
- * curator, Curator as it comes, which has to go on after its connection was cut: from then on it uses the member list of
- * /zookeeper/config ("uses STRING"); or curator-untracked, Curator that keeps the string. KIND lasting only holds a
+ * session, then reads each PATH. Prints "wrote PATH" and "read PATH VALUE". KIND is zookeeper, ZooKeeper's own client, or
+ * curator, Curator as it comes, which has to go on after its connection was cut: it prints the string that
+ * it then has ("uses STRING"). KIND lasting only holds a
  * session until it expires, and opens another: it prints "connected", "expired", "connected". For KIND write, see Writers.
- * For KIND outlast, see OutlastingWriter. For KIND oracle, see Oracle. For KIND lose, see LostSession.
+ * For KIND outlast, see OutlastingWriter. For KIND oracle, see Oracle. For KIND demand, see Demanding.
  */
 public class Client {
     static final String PARENT = "/proof";
@@ -40,9 +39,9 @@ public class Client {
     public static void main(String[] args) throws Exception {
         if (args[0].equals("lasting")) last(args[1]);
         if (args[0].equals("write")) Writers.run(args);
-        if (args[0].equals("outlast")) OutlastingWriter.run(args[1], Long.parseLong(args[2]));
+        if (args[0].equals("outlast")) OutlastingWriter.run(args);
         if (args[0].equals("oracle")) Oracle.run(args[1]);
-        if (args[0].equals("lose")) LostSession.run(args[1], args[2], args[3]);
+        if (args[0].equals("demand")) Demanding.run(args[1], args[2], Integer.parseInt(args[3]));
         String kind = args[0], string = args[1], value = args[2];
         Tree tree = open(kind, string);
         String path = write(tree, kind, value);
@@ -53,7 +52,7 @@ public class Client {
             System.out.println("read " + other + " " + read(tree, other));
         }
         if (kind.equals("curator")) {
-            moved(((Curator) tree).framework, string);
+            reconnect(((Curator) tree).framework);
             expect(value, read(tree, write(tree, kind, value)));
         }
         tree.close();
@@ -81,7 +80,7 @@ public class Client {
     }
 
     static Tree open(String kind, String string) throws Exception {
-        return kind.equals("zookeeper") ? new Plain(string) : new Curator(string, kind.equals("curator"));
+        return kind.equals("zookeeper") ? new Plain(string) : new Curator(string);
     }
 
     static String write(Tree tree, String kind, String value) throws Exception {
@@ -98,25 +97,17 @@ public class Client {
         if (!wanted.equals(found)) throw new IllegalStateException("wrote " + wanted + ", read " + found);
     }
 
-    /** Waits for Curator's other string, then cuts connections until one is made by that: the next may be chosen already. */
-    static void moved(CuratorFramework framework, String given) throws Exception {
-        AtomicBoolean lost = new AtomicBoolean();
-        framework.getConnectionStateListenable().addListener((f, state) -> lost.set(state == ConnectionState.LOST));
-        CuratorZookeeperClient client = framework.getZookeeperClient();
-        await("the tracker took over", () -> !client.getCurrentConnectionString().equals(given));
-        String used = client.getCurrentConnectionString();
-        System.out.println("uses " + used);
-        String one = used.replaceFirst("/.*", "").replace(".", "\\.").replace(',', '|');
-        await("it was connected by " + used, () -> {
-            if (lost.get()) throw new IllegalStateException("lost the session by using " + used);
-            ZooKeeper zk = client.getZooKeeper();
-            boolean so = zk.toString().matches("State:CONNECTED .* remoteserver:\\S*/(" + one + ") .*");
-            if (!so && zk.getState().isConnected()) {
-                zk.getTestable().closeSocket();
-                zk.exists("/", false, (code, path, context, stat) -> {}, null); // what is closed is seen when it is used
-            }
-            return so;
+    /** Cuts the connection after the ensemble tracker has read the member list, and waits for the next. */
+    static void reconnect(CuratorFramework framework) throws Exception {
+        CountDownLatch reconnected = new CountDownLatch(1);
+        framework.getConnectionStateListenable().addListener((f, state) -> {
+            if (state == ConnectionState.RECONNECTED) reconnected.countDown();
         });
+        CuratorZookeeperClient client = framework.getZookeeperClient();
+        client.getZooKeeper().getTestable().closeSocket();
+        client.getZooKeeper().exists("/", false, (code, path, context, stat) -> {}, null); // what is closed is seen when it is used
+        await("it has reconnected", () -> reconnected.getCount() == 0);
+        System.out.println("uses " + client.getCurrentConnectionString());
     }
 
     static void await(String what, Callable<Boolean> so) throws Exception {
@@ -159,8 +150,8 @@ public class Client {
     static class Curator implements Tree {
         final CuratorFramework framework;
 
-        Curator(String string, boolean tracker) {
-            framework = CuratorFrameworkFactory.builder().connectString(string).ensembleTracker(tracker)
+        Curator(String string) {
+            framework = CuratorFrameworkFactory.builder().connectString(string)
                 .sessionTimeoutMs(SESSION_MS).connectionTimeoutMs(SESSION_MS).retryPolicy(new RetryNTimes(2, 500)).build();
             framework.start();
         }

@@ -8,22 +8,31 @@ import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.KeeperException;
 
 /**
- * client outlast STRING PAUSE_MS: Curator, with its default timeouts, creates znodes under /writes. Unlike Writers, it outlasts
+ * client outlast STRING PAUSE_MS [TLS_DIR]: Curator, with its default timeouts, creates znodes under /writes. Unlike Writers, it outlasts
  * an outage of any length, because it continues in a new session when Curator gives one up.
  *
- * <p>Prints "curator wrote NAME UNIX_MS" and "curator lost its session". Exits with 0 after the command "stop" on stdin, and with
- * 1 at the end of stdin or on any error other than a lost connection or session.
+ * <p>Prints "curator wrote NAME UNIX_MS" and "curator lost its session". The command "lose" on stdin expires its session.
+ * Exits with 0 after the command "stop", and with 1 at the end of stdin or on any error other than a lost connection or session.
  */
 class OutlastingWriter {
-    static void run(String string, long pauseMs) throws Exception {
+    static void run(String[] args) throws Exception {
+        long pauseMs = Long.parseLong(args[2]);
+        if (args.length > 3) Writers.useTls(args[3]);
+        CuratorFramework framework = CuratorFrameworkFactory.newClient(args[1], new RetryNTimes(0, 0));
         Thread commands = new Thread(() -> {
-            String command = new BufferedReader(new InputStreamReader(System.in)).lines().findFirst().orElse("");
-            System.exit(command.equals("stop") ? 0 : 1);
+            try (BufferedReader input = new BufferedReader(new InputStreamReader(System.in))) {
+                String command;
+                while ("lose".equals(command = input.readLine())) {
+                    framework.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();
+                }
+                System.exit("stop".equals(command) ? 0 : 1);
+            } catch (Exception e) {
+                e.printStackTrace();
+                System.exit(1);
+            }
         });
         commands.setDaemon(true);
         commands.start();
-
-        CuratorFramework framework = CuratorFrameworkFactory.newClient(string, new RetryNTimes(0, 0));
         framework.getConnectionStateListenable().addListener((client, state) -> {
             if (state == ConnectionState.LOST) System.out.println("curator lost its session");
         });

@@ -39,13 +39,7 @@ class Writers {
         });
         pauseMs = Long.parseLong(args[2]);
         tls = args.length > 3;
-        if (tls) {
-            System.setProperty("zookeeper.client.secure", "true");
-            System.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
-            System.setProperty("zookeeper.ssl.keyStore.location", args[3] + "/tls-combined.pem");
-            System.setProperty("zookeeper.ssl.trustStore.location", args[3] + "/ca.crt");
-            System.setProperty("zookeeper.ssl.trustStore.type", "PEM");
-        }
+        if (tls) useTls(args[3]);
         List<Writer> writers = List.of(new Plain(args[1]), new Curator(args[1]));
         writers.forEach(Thread::start);
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in));
@@ -57,6 +51,14 @@ class Writers {
         stopping = true;
         for (Writer writer : writers) writer.join();
         System.exit(0);
+    }
+
+    static void useTls(String directory) {
+        System.setProperty("zookeeper.client.secure", "true");
+        System.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
+        System.setProperty("zookeeper.ssl.keyStore.location", directory + "/tls-combined.pem");
+        System.setProperty("zookeeper.ssl.trustStore.location", directory + "/ca.crt");
+        System.setProperty("zookeeper.ssl.trustStore.type", "PEM");
     }
 
     abstract static class Writer extends Thread {
@@ -138,8 +140,7 @@ class Writers {
 
         Curator(String string) {
             super("curator");
-            // In TLS mode `only`, the member list names a loopback address, which the tracker would follow.
-            framework = CuratorFrameworkFactory.builder().connectString(string).ensembleTracker(!tls)
+            framework = CuratorFrameworkFactory.builder().connectString(string)
                 .sessionTimeoutMs(SESSION_MS).connectionTimeoutMs(SESSION_MS).retryPolicy(new RetryNTimes(2, 500)).build();
             framework.getConnectionStateListenable().addListener((client, state) -> {
                 if (state.isConnected()) report("connected");

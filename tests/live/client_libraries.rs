@@ -30,19 +30,15 @@ fn text(namespace: &Namespace, flags: &[&str]) -> String {
 }
 
 /// kazoo writes, both Java clients concurrently read that and write, and kazoo reads theirs.
-/// Returns Curator's report.
+/// Curator must keep its string.
 #[track_caller]
-fn proves(clients: &Clients<'_>, place: Place, string: &str) -> ClientReport {
+fn proves(clients: &Clients<'_>, place: Place, string: &str) {
     let began = Instant::now();
-    let curator = match place {
-        Inside => "curator",
-        Outside => "curator-untracked",
-    };
     let first = ClientReport::of(kazoo(place, string, "kazoo's", &[])).wrote;
     let java = |kind| clients.java(place, kind, string, "java's", &first);
     let (plain, curator) = thread::scope(|scope| {
         let plain = scope.spawn(|| java("zookeeper"));
-        let curator = java(curator);
+        let curator = java("curator");
         (plain.join().unwrap(), curator)
     });
     let (plain, curator) = (ClientReport::of(plain), ClientReport::of(curator));
@@ -52,34 +48,17 @@ fn proves(clients: &Clients<'_>, place: Place, string: &str) -> ClientReport {
     let written = [&plain.wrote[..], &curator.wrote].concat();
     ClientReport::of(kazoo(place, string, "kazoo's", &written)).has_read(&written, "java's");
     println!("{string}: {:.1} s", began.elapsed().as_secs_f64());
-    curator
-}
-
-/// Inside, Curator's tracker must have moved on to the Services of the members, with the chroot, and have written there.
-#[track_caller]
-fn proves_inside(clients: &Clients<'_>, string: &str, members: &[String]) {
-    let curator = proves(clients, Inside, string);
-    let uses = curator.uses.unwrap();
-    let chroot = string.find('/').map_or("", |at| &string[at..]);
-    let mut servers: Vec<&str> = uses.strip_suffix(chroot).unwrap().split(',').collect();
-    servers.sort_unstable();
-    assert_eq!(
-        (servers, curator.wrote.len()),
-        (members.iter().map(String::as_str).collect(), 2)
-    );
+    assert_eq!(curator.uses.as_deref(), Some(string));
 }
 
 /// Needs an ensemble with a load balancer.
 #[track_caller]
 pub(crate) fn three_kinds_of_clients_connect_by_every_form(namespace: &Namespace) {
-    let zk = namespace.ensemble("zk");
     let of_config_map = text(namespace, &["--for", "configmap"]);
     namespace
         .kubectl_with(&["apply", "-f", "-"], Some(&of_config_map))
         .ok();
     let clients = Clients::new(namespace, "zk-connection");
-    let addresses = zk.addresses();
-    let members: Vec<String> = addresses.iter().map(|ip| format!("{ip}:2181")).collect();
     let forms: [&[&str]; 4] = [
         &[],
         &["--servers"],
@@ -87,7 +66,7 @@ pub(crate) fn three_kinds_of_clients_connect_by_every_form(namespace: &Namespace
         &["--servers", "--chroot", "/app"],
     ];
     for flags in forms {
-        proves_inside(&clients, &string(namespace, flags), &members);
+        proves(&clients, Inside, &string(namespace, flags));
     }
     by_the_environment(namespace, &clients);
     outside(namespace, &clients);
@@ -109,19 +88,12 @@ fn by_the_environment(namespace: &Namespace, clients: &Clients<'_>) {
     ClientReport::of(kazoo(Inside, &service, "kazoo's", &read.wrote)).has_read(&read.wrote, "pod");
 }
 
-/// Connects through the load balancer, then through node ports. Curator fails if it tracks the
-/// member list.
+/// Connects through the load balancer, then through node ports.
 #[track_caller]
 fn outside(namespace: &Namespace, clients: &Clients<'_>) {
     let balancer = ["--external", "--wait"];
     let address = string(namespace, &balancer);
     proves(clients, Outside, &address);
-    let trap = clients.java(Outside, "curator", &address, "java's", &[]);
-    trap.exits_with(1)
-        .stderr_contains("lost the session by using ");
-    let said = namespace.zk(&[&["connection-string", "zk"], &balancer[..]].concat());
-    said.exits_with(0)
-        .stderr_contains(".ensembleTracker(false)");
 
     let node_port = json!({"spec": {"type": "NodePort"}}).to_string();
     let patch = ["patch", "service", "zk-client", "--patch", &node_port];

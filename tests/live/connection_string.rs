@@ -153,9 +153,7 @@ fn by_nodes(namespace: &Namespace) {
         namespace.ensemble("zk").status()["ready"] == 3
     });
     let port = namespace.field("service", "zk-client", ".spec.ports[0].nodePort");
-    let said = outside(namespace, &["--verify", "--wait"])
-        .exits_with(0)
-        .stderr_contains(".ensembleTracker(false)");
+    let said = outside(namespace, &["--verify", "--wait"]).exits_with(0);
     let addresses: Vec<&str> = said.stdout.trim_end().split(',').collect();
     let pods = namespace
         .kubectl(&["get", "pods", "-l", "name=zookeeper-pod", "-o", "json"])

@@ -18,15 +18,15 @@ fn on_node(node: &str, line: &str) {
 }
 
 /// A node-local volume with its own StorageClass name. Removed on drop.
-struct Disk<'a> {
+pub(crate) struct Disk<'a> {
     namespace: &'a Namespace,
-    name: String,
+    pub(crate) name: String,
     path: String,
 }
 
 impl<'a> Disk<'a> {
     #[track_caller]
-    fn new(namespace: &'a Namespace, options: &str) -> Self {
+    pub(crate) fn new(namespace: &'a Namespace, options: &str) -> Self {
         Self::of_kind(namespace, "local", options)
     }
 

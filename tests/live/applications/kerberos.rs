@@ -104,7 +104,7 @@ fn only_a_ticket_or_a_certificate_admits() {
         .x509(&realm.path().join("app"))
         .create("/certified", "value");
 
-    // This client reconnects until it uses an address of the member list.
+    // This client also reconnects.
     let variable = realm.read("hbase-env.sh");
     let flags = variable
         .split('"')

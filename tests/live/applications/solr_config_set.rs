@@ -52,6 +52,8 @@ fn solr_loads_an_uploaded_config_set() {
             .count()
             == 2
     });
+    let page = request("admin/zookeeper/status", &[]).ok();
+    assert!(page.contains("green"), "{page}");
     request(
         "admin/collections?action=CREATE&name=books&numShards=1&collection.configName=books",
         &[],

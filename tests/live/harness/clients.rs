@@ -31,7 +31,7 @@ pub(crate) struct ClientReport {
     pub(crate) wrote: Vec<String>,
     /// `PATH VALUE` for each znode that it read.
     pub(crate) read: Vec<String>,
-    /// The connection string that Curator's tracker took instead of the given one.
+    /// The connection string that Curator has after a reconnection.
     pub(crate) uses: Option<String>,
 }
 
@@ -60,7 +60,7 @@ impl<'a> Clients<'a> {
         Self { namespace }
     }
 
-    /// A Java client: `zookeeper`, `curator` or `curator-untracked`.
+    /// A Java client: `zookeeper` or `curator`.
     pub(crate) fn java(
         &self,
         place: Place,

@@ -54,6 +54,39 @@ impl<'a> LibraryWriters<'a> {
         writers
     }
 
+    /// Like `outlasting`, with both Curator 5.1 and the newest release.
+    #[track_caller]
+    pub(crate) fn both_curators(
+        namespace: &'a Namespace,
+        string: &str,
+        tls_files: Option<&Path>,
+    ) -> Self {
+        let start = |release: &str| {
+            let mut client = on_host("client");
+            client.env("CURATOR", release);
+            Process::start(&client, "outlast", &["curator"], string, tls_files)
+        };
+        let mut writers = Self {
+            namespace,
+            processes: ["5.1", ""].map(start).into(),
+            acknowledged: BTreeSet::new(),
+        };
+        writers.await_writes();
+        writers
+    }
+
+    /// Expires the session of each Curator, which must then write in a new one.
+    #[track_caller]
+    pub(crate) fn lose_sessions(&mut self) {
+        self.await_writes();
+        for process in &mut self.processes {
+            let before = process.counts("lost");
+            process.send("lose");
+            process.await_more("lost", &before, 1);
+        }
+        self.await_writes();
+    }
+
     /// Restarts the writers with other settings, as an application would. The Java clients run in
     /// the pod, unless they need files from this machine.
     pub(crate) fn move_to(&mut self, string: &str, tls_files: Option<&Path>) {
