@@ -81,6 +81,16 @@ fn three_whole_snapshots_stay_whatever_their_age() {
 }
 
 #[test]
+fn interrupted_compressed_snapshots_do_not_count() {
+    let pod = with_history(&[95, 94, 93]);
+    for name in ["10.gz", "14.gz", "18.snappy", "1c.snappy"] {
+        write(&pod, &format!("snapshot.1000000{name}"), "", 90);
+    }
+    pod.starts();
+    assert_eq!(kept(&pod, "snapshot"), [4, 8, 12]);
+}
+
+#[test]
 fn the_history_takes_at_most_half_of_the_claim() {
     let mut pod = with_history(&[0; 12]);
     set_claim_size(&mut pod, 2 * 11 * 64);

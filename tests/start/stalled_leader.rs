@@ -6,14 +6,14 @@ use crate::script_process::eventually;
 use crate::stub_server::Stub;
 
 /// Starts a server whose counters grow by these amounts at each query.
-fn watched(mode: &'static str, proposals: u32, commits: u32) -> (Pod, Stub) {
+fn watched(mode: &'static str, proposals: i32, commits: i32) -> (Pod, Stub) {
     let mut queries = 0;
     let stub = Stub::new(move |word| {
-        queries += u32::from(word == b"mntr");
+        queries += i32::from(word == b"mntr");
         Some(match word {
             b"conf" => "tickTime=100\nsyncLimit=2\n",
             b"srvr" => format!("Zxid: {:#x}\nMode: {mode}\n", queries * commits).leak(),
-            _ => format!("zk_proposal_count\t{}\n", queries * proposals).leak(),
+            _ => format!("zk_proposal_count\t{}\n", 1000 + queries * proposals).leak(),
         })
     });
     let mut pod = Pod::new();
@@ -32,8 +32,13 @@ fn a_leader_that_commits_nothing_is_restarted() {
 }
 
 #[test]
-fn an_idle_leader_a_working_one_and_a_follower_keep_running() {
-    for (mode, proposals, commits) in [("leader", 0, 0), ("leader", 1, 1), ("follower", 1, 0)] {
+fn an_idle_reset_or_working_leader_and_a_follower_keep_running() {
+    for (mode, proposals, commits) in [
+        ("leader", 0, 0),
+        ("leader", -1, 0),
+        ("leader", 1, 1),
+        ("follower", 1, 0),
+    ] {
         let (pod, stub) = watched(mode, proposals, commits);
         let mut running = pod.start(RUNS);
         eventually("several rounds pass", || 24 < stub.requests());
