@@ -16,12 +16,15 @@ pub(crate) const HEAP_PER_EXTRA_SIZE: u64 = 16;
 
 pub(crate) const MAX_EXTRA_SIZE: u64 = 512 << 20;
 
-const SETTINGS: [(&str, &str); 3] = [
+const SETTINGS: [(&str, &str); 4] = [
     ("maxSessionTimeout", "600000"),
     // The default is twice the cores of the node.
     ("nio.numWorkerThreads", "4"),
     // With the default of 64 MiB, a day of short logs would seem to fill the disk.
     ("preAllocSize", "4096"),
+    // A leader syncs a follower from its logs while their size is below this share of its snapshot, and
+    // does not notice a gap in them. Logs that are a sixteenth as long must not make that more likely.
+    ("snapshotSizeFactor", "0.02"),
 ];
 
 impl Ensemble {
