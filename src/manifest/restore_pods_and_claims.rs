@@ -14,6 +14,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
+use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::security::RESTORE_PORT;
 use crate::manifest;
 use crate::manifest::helper_pods;
@@ -92,8 +93,11 @@ pub(crate) fn empty_claim(ensemble: &Ensemble) -> Option<PersistentVolumeClaim> 
 /// Builds the helper pod that fills the first disk.
 pub(crate) fn pod(ensemble: &Ensemble, params: &FillParams<'_>) -> Option<Pod> {
     let seen = i64::from(params.beside.unwrap_or(0)) << 32;
+    // The member list of an earlier ensemble keeps its client addresses until the upgrade.
+    let client_port = (!ensemble.has_safeguards()).then(|| CLIENT_PORT.to_string());
     let env = [
         ("BESIDE", params.beside.map_or("", |_| "yes")),
+        ("CLIENT_PORT", &client_port.unwrap_or_default()),
         ("ENSEMBLE", params.uuid),
         (
             "EPOCH",

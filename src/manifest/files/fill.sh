@@ -85,7 +85,7 @@ done
 rm "$staging/sum"
 printf '%s\n' "$EPOCH" | tee "$staging/acceptedEpoch" >"$staging/currentEpoch"
 # The start script replaces this unroutable address (RFC 5737) with that of the server.
-printf 'server.1=192.0.2.1:2888:3888:participant\n' >"$data/conf/zoo.cfg.dynamic.$(printf %x $((EPOCH << 32)))"
+printf 'server.1=192.0.2.1:2888:3888:participant%s\n' "${CLIENT_PORT:+;$CLIENT_PORT}" >"$data/conf/zoo.cfg.dynamic.$(printf %x $((EPOCH << 32)))"
 printf '%s 1\n' "$ENSEMBLE" >"$data/ensemble"
 printf '1\n' >"$data/myid"
 sync
