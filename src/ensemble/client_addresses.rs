@@ -35,11 +35,11 @@ fn is_outdated(seen: &Observed, id: ServerId, line: &ServerLine) -> bool {
     line.client.as_deref().map(is_local) != needed(seen, id).map(|it| it == ClientTls::Only)
 }
 
-/// Returns the lines, in the list of any server, that a reconfiguration would change.
-pub(crate) fn outdated(seen: &Observed) -> impl Iterator<Item = &ServerLine> {
+/// Whether a reconfiguration would change a client address in the list of any server.
+pub(crate) fn are_outdated(seen: &Observed) -> bool {
     let lists = seen.serving().filter_map(|(_, it)| it.config.as_ref());
-    let lines = lists.flat_map(|it| &it.servers);
-    lines.filter_map(|(id, line)| is_outdated(seen, *id, line).then_some(line))
+    let mut lines = lists.flat_map(|it| &it.servers);
+    lines.any(|(id, line)| is_outdated(seen, *id, line))
 }
 
 /// Gives each line the client address on which its server listens, or none.
@@ -61,7 +61,7 @@ mod tests {
     #[test]
     fn a_line_loses_its_address_only_once_its_server_has_another_source() {
         let (mut seen, id) = (fixture::ensemble(3, 3), ServerId::any);
-        assert_eq!(outdated(&seen).count(), 0);
+        assert!(!are_outdated(&seen));
         for member in seen.members.values_mut() {
             member.workload.as_mut().unwrap().has_static_port = true;
             let security = &mut member.pod.as_mut().unwrap().security;

@@ -620,11 +620,10 @@ pub(super) const CLIENT_ADDRESSES: Rule = Rule {
 };
 
 fn outdated_client_addresses(seen: &Observed) -> Vec<Case> {
-    let is_outdated = seen.ensemble().is_some()
-        && !seen.updating
-        && client_addresses::outdated(seen).any(|it| it.client.is_some());
+    let is_outdated =
+        seen.ensemble().is_some() && !seen.updating && client_addresses::are_outdated(seen);
     let case = || {
-        Case::new("the member list has outdated client addresses, which Curator follows").with_fix(
+        Case::new("the client addresses in the member list do not suit the servers").with_fix(
             in_namespace(seen, &command!("kubectl zk update {}", seen.name)),
         )
     };

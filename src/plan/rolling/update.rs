@@ -172,7 +172,9 @@ pub(crate) fn left(seen: &Observed, templates: &BTreeSet<ServerId>) -> BTreeSet<
 
 /// Adapts the client addresses in the member list to the servers that have restarted.
 fn restate_client_addresses(seen: &Observed) -> Option<Next> {
-    client_addresses::outdated(seen).next()?;
+    if !client_addresses::are_outdated(seen) {
+        return None;
+    }
     let via = match seen.verify() {
         Ok(leader) => leader,
         Err(why) => return Some(Next::Wait(Reason::Quorum(why))),

@@ -134,7 +134,15 @@ impl FakeServers {
             ("pods", Ok(id)) if name.starts_with("zk-server-") => {
                 let stage = inner.tls.start(id, object);
                 let has_static_port = object["spec"].to_string().contains("ZK_STATIC_CLIENT_PORT");
-                inner.has_static_port.insert(id, has_static_port);
+                let is_first = inner.has_static_port.insert(id, has_static_port).is_none();
+                // A server that a test has changed has a copy of the list.
+                let copies = inner
+                    .servers
+                    .values_mut()
+                    .filter_map(|it| it.lines.as_mut());
+                for lines in copies.filter(|_| is_first && has_static_port) {
+                    *lines = lines.replace(";2181", "");
+                }
                 if let Some(members) = &mut inner.members {
                     members.start(id, has_static_port);
                     members.listens_on_loopback.insert(id, stage == "only");

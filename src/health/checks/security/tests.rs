@@ -348,7 +348,7 @@ fn client_addresses_of_another_mode() {
     assert_eq!(
         lines(&seen),
         [
-            "client-addresses: the member list has outdated client addresses, which Curator follows [kubectl zk update zk -n default]"
+            "client-addresses: the client addresses in the member list do not suit the servers [kubectl zk update zk -n default]"
         ]
     );
     seen.updating = true;
