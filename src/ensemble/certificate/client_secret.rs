@@ -34,6 +34,24 @@ pub(crate) struct ClientSecrets {
     pub(crate) unread: Vec<String>,
 }
 
+/// Returns the `--days` of a certificate, or the default if there is none or its CA's expiry may have cut
+/// it short.
+pub(crate) fn issued_days(own: Option<&Certificate>, trusted: &[Certificate]) -> u32 {
+    let Some(own) = own else {
+        return DEFAULT_DAYS;
+    };
+    // Certificates are backdated by one day.
+    let days = u32::try_from((own.not_after - own.not_before) / DAY_SECONDS - 1)
+        .ok()
+        .filter(|it| *it <= MAX_DAYS)
+        .unwrap_or(0);
+    if days == 0 || trusted.iter().any(|it| it.not_after == own.not_after) {
+        days.max(DEFAULT_DAYS)
+    } else {
+        days
+    }
+}
+
 impl ClientSecret {
     pub(crate) fn record(&self) -> ClientRecord {
         ClientRecord::new(&self.user, &self.name)
@@ -75,27 +93,8 @@ impl ClientSecret {
             .then(|| "has a ca.crt that does not verify the servers' certificate".to_owned())
     }
 
-    /// Returns the `--days` of the certificate, or the default if its CA's expiry may have cut it short.
     pub(crate) fn days(&self) -> u32 {
-        let Some(own) = self.contents.certificate() else {
-            return DEFAULT_DAYS;
-        };
-        // Certificates are backdated by one day.
-        let days = u32::try_from((own.not_after - own.not_before) / DAY_SECONDS - 1)
-            .ok()
-            .filter(|it| *it <= MAX_DAYS)
-            .unwrap_or(0);
-        if days == 0
-            || self
-                .contents
-                .trusted
-                .iter()
-                .any(|it| it.not_after == own.not_after)
-        {
-            days.max(DEFAULT_DAYS)
-        } else {
-            days
-        }
+        issued_days(self.contents.certificate(), &self.contents.trusted)
     }
 
     /// Whether the certificate has this lifetime, as far as its CA's expiry allows.

@@ -13,7 +13,9 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::CHAIN_KEY;
 use crate::ensemble::certificate::Certificate;
+use crate::ensemble::certificate::TRUST_KEY;
 use crate::ensemble::certificate::client_record::ClientRecord;
+use crate::ensemble::certificate::client_secret::issued_days;
 use crate::ensemble::certificate::date;
 use crate::error::Error;
 use crate::error::Kind;
@@ -24,6 +26,7 @@ use crate::manifest::client_secret;
 use crate::ui::format::serialize;
 use crate::workflow::security::certificate_checks;
 use crate::workflow::security::client_files::ClientFiles;
+use crate::workflow::security::client_files::existing_secret;
 use crate::workflow::security::client_files::require_authority;
 use crate::workflow::security::client_files::write_secret;
 use crate::zookeeper::acl_edit::x509_id;
@@ -58,9 +61,9 @@ pub(super) struct ClientArgs {
     /// Print the Secret as YAML, with its private key, instead of storing it
     #[arg(long, conflicts_with = "secret")]
     print_secret: bool,
-    /// Number of days for which the certificate is valid
-    #[arg(long, default_value = "365", value_name = "N", value_parser = clap::value_parser!(u32).range(1..=3650))]
-    days: u32,
+    /// Number of days for which the certificate is valid [default: as for the one that it replaces, or 365]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=3650))]
+    days: Option<u32>,
     /// Only check the destination, and neither write nor print a key
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
@@ -97,7 +100,6 @@ pub(super) async fn run(
             Some(None) => {}
         }
     }
-    let files = &ClientFiles::issue(&authority, user, args.days, stored.client_trust())?;
     let is_real = args.dry_run == DryRun::None;
     let record = ClientRecord {
         user: user.clone(),
@@ -112,6 +114,11 @@ pub(super) async fn run(
             .unwrap_or_else(|| ensemble.name.client_certificate_secret(user)),
     };
     require_unreserved(ensemble, &cluster.namespace, &record)?;
+    let days = match args.days {
+        Some(days) => days,
+        None => earlier_days(context, ensemble, args, &record).await?,
+    };
+    let files = &ClientFiles::issue(&authority, user, days, stored.client_trust())?;
     let place = if let Some(directory) = &args.directory {
         check_directory(directory, user, files.by_name())?;
         if is_real {
@@ -147,6 +154,28 @@ pub(super) async fn run(
             .hint("no other command renews this Secret: run the same command again before then");
     }
     Ok(())
+}
+
+/// Returns the lifetime of the certificate in the directory or the Secret, or the default.
+async fn earlier_days(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    args: &ClientArgs,
+    record: &ClientRecord,
+) -> Result<u32, Error> {
+    let [chain, trusted] = match &args.directory {
+        Some(directory) => {
+            [CHAIN_KEY, TRUST_KEY].map(|it| std::fs::read(directory.join(it)).unwrap_or_default())
+        }
+        None if args.print_secret => Default::default(),
+        None => {
+            let secret = existing_secret(context, ensemble, record).await?;
+            let mut data = secret.and_then(|it| it.data).unwrap_or_default();
+            [CHAIN_KEY, TRUST_KEY].map(|it| data.remove(it).unwrap_or_default().0)
+        }
+    };
+    let [chain, trusted] = [chain, trusted].map(|it| Certificate::all_from_pem(&it));
+    Ok(issued_days(chain.first(), &trusted))
 }
 
 fn require_unreserved(ensemble: &Ensemble, home: &str, record: &ClientRecord) -> Result<(), Error> {

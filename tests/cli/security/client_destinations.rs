@@ -269,3 +269,18 @@ async fn an_unreadable_secret_in_another_namespace_keeps_the_old_ca() {
     }
     assert_ne!(value(&world, "zk-client-tls", "ca.crt"), before);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_renewal_keeps_the_lifetime() {
+    let (world, folder) = (created("--tls").await, tempfile::tempdir().unwrap());
+    for place in [
+        "--secret".to_owned(),
+        format!("-o {}", folder.path().display()),
+    ] {
+        let first = world
+            .zk(&format!("tls client zk app {place} --days 9"))
+            .await;
+        let second = world.zk(&format!("tls client zk app {place}")).await;
+        assert_eq!(second.succeeded().stderr, first.succeeded().stderr);
+    }
+}
