@@ -64,24 +64,25 @@ impl fmt::Display for Quota {
 pub(crate) struct QuotaChange {
     pub(crate) count: Option<u64>,
     pub(crate) bytes: Option<u64>,
-    pub(crate) is_hard: bool,
+    /// If `None`, a hard limit stays hard, and any other is soft.
+    pub(crate) is_hard: Option<bool>,
 }
 
 impl QuotaChange {
     /// A hard limit would hide a new soft one, so each replaces the other.
     pub(crate) fn applied_to(self, mut limits: Quota) -> Quota {
-        let soft_and_hard = |limit: u64| {
-            if self.is_hard {
+        let soft_and_hard = |limit: u64, hard: Option<u64>| {
+            if self.is_hard.unwrap_or(hard.is_some()) {
                 (None, Some(limit))
             } else {
                 (Some(limit), None)
             }
         };
         if let Some(limit) = self.count {
-            (limits.count, limits.hard_count) = soft_and_hard(limit);
+            (limits.count, limits.hard_count) = soft_and_hard(limit, limits.hard_count);
         }
         if let Some(limit) = self.bytes {
-            (limits.bytes, limits.hard_bytes) = soft_and_hard(limit);
+            (limits.bytes, limits.hard_bytes) = soft_and_hard(limit, limits.hard_bytes);
         }
         limits
     }

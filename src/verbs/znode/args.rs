@@ -381,9 +381,9 @@ pub(super) struct SetQuotaArgs {
     /// Limit on the size of their data, such as 10Mi
     #[arg(long, value_name = "SIZE", value_parser = byte_size)]
     pub(super) bytes: Option<u64>,
-    /// Refuse writes beyond these limits, instead of only logging them
-    #[arg(long)]
-    pub(super) hard: bool,
+    /// Refuse writes beyond these limits, instead of only logging them [default: as before, or false]
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", hide_possible_values = true, value_name = "true|false")]
+    pub(super) hard: Option<bool>,
     #[command(flatten)]
     pub(super) preview: DryRunFlags,
 }

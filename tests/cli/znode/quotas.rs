@@ -45,6 +45,18 @@ fn a_quota_is_set_changed_and_removed() {
     assert_eq!(zk.ok("ls zk /zookeeper -R"), "/zookeeper/quota\n");
 }
 
+#[test]
+fn a_hard_limit_stays_hard() {
+    let zk = with_quota("--count 5 --hard");
+    for (flags, shown) in [
+        ("--count 6", "6 (hard)"),
+        ("--count 7 --hard=false", "7 (soft)"),
+    ] {
+        zk.ok(&format!("quota set zk /t {flags}"));
+        assert!(zk.ok("quota get zk /t").contains(shown), "{flags}");
+    }
+}
+
 /// `/t` holds two znodes and four bytes. The fake servers neither count nor enforce that.
 fn with_quota(limit: &str) -> Fixture {
     let zk = Fixture::new(&["/t/old=1234", "/s/a=12345", "/s/b=1", "/queue"]);
