@@ -62,7 +62,9 @@ pub(super) fn pack_files_script([snapshots, logs]: &[String; 2], names: &[String
         };
         quote_posix(&format!(".{directory}/version-2/{name}"))
     };
-    pack(&Vec::from_iter(names.iter().map(path)).join(" "))
+    // This file keeps the archive from being empty if the others have been purged.
+    let epoch = "currentEpoch".to_owned();
+    pack(&Vec::from_iter(names.iter().chain([&epoch]).map(path)).join(" "))
 }
 
 fn pack(files: &str) -> String {

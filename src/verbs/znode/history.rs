@@ -33,6 +33,7 @@ use crate::zookeeper::snapshot::change_history::ChangeCollector;
 use crate::zookeeper::snapshot::change_history::ChangeKind;
 use crate::zookeeper::snapshot::change_history::Changes;
 use crate::zookeeper::snapshot::change_history::LoggedChange;
+use crate::zookeeper::snapshot::likely_mistake::EARLIER_ATTEMPTS;
 use crate::zookeeper::snapshot::likely_mistake::LikelyMistake;
 use jiff::Timestamp;
 use std::collections::BTreeSet;
@@ -61,6 +62,7 @@ struct ServerHistory {
     offered_since: i64,
     /// Whether the server has earlier changes than the listed ones.
     has_more: bool,
+    has_older_logs: bool,
     /// Whether no other server could add anything.
     is_complete: bool,
 }
@@ -122,7 +124,7 @@ pub(super) async fn run(context: &Context<'_>, mut args: HistoryArgs) -> Result<
     }
     print_extent(context, &args, &seen, &history);
     if is_table {
-        print_next_commands(context, &args, &history);
+        print_next_commands(context, &args, &seen, &history);
     }
     Ok(Exit::Success)
 }
@@ -140,6 +142,11 @@ fn print_extent(
         history.sequence.first,
         history.earliest,
     );
+    if history.has_older_logs {
+        ui.status(&format!(
+            "the logs of server {id} were read only back to {since}"
+        ));
+    }
     if history.has_more {
         let more = command!(
             "kubectl zk znode history {} {} --since 24h",
@@ -227,13 +234,25 @@ fn read_history(
         .filter(|_| matches!(period, Period::Since(_)))
         .unwrap_or(0);
     let is_covered = listed_since.is_some_and(|since| {
-        let mistake = LikelyMistake::find(&changes, offered_since).map(|it| it.change);
+        let mistake = LikelyMistake::find(&changes, offered_since);
+        let offered = mistake
+            .iter()
+            .flat_map(|it| [Some(it.change), it.earlier_deletions])
+            .flatten();
         let mut shown = changes
             .iter()
             .filter(|it| since <= it.end.zxid)
-            .chain(mistake);
+            .chain(offered.clone());
+        // Without a period, the earlier attempts of a deletion are looked for too.
+        let lacks_attempts = |it: &LoggedChange<'_>| {
+            matches!(period, Period::Last(_))
+                && it.kind == ChangeKind::Deleted
+                && it.start.time.saturating_sub(first.time) <= EARLIER_ATTEMPTS
+        };
         !shown.any(|it| changes.may_have_begun_before(&it, first))
-            && mistake.is_none_or(|it| earliest.zxid <= it.start.zxid)
+            && offered
+                .clone()
+                .all(|it| earliest.zxid <= it.start.zxid && !lacks_attempts(&it))
     });
     if !is_covered && timeline.has_older_logs(&sequence) {
         return Err(TimelineError::NeedsOlderLogs);
@@ -246,13 +265,25 @@ fn read_history(
         listed_since: listed_since.unwrap_or(0),
         offered_since,
         has_more: listed_since.is_some(),
+        has_older_logs: timeline.has_older_logs(&sequence),
         is_complete: is_covered || snapshot <= server.oldest_snapshot,
     })
 }
 
-fn print_next_commands(context: &Context<'_>, args: &HistoryArgs, history: &ServerHistory) {
+fn print_next_commands(
+    context: &Context<'_>,
+    args: &HistoryArgs,
+    seen: &Observed,
+    history: &ServerHistory,
+) {
     let (ui, name, path) = (context.ui, &args.name, &args.path);
-    let Some(mistake) = LikelyMistake::find(&history.changes, history.offered_since) else {
+    // The last write of a busy subtree is no likely mistake, unless the user has named the period.
+    let is_likely = |it: &LikelyMistake<'_>| {
+        it.change.kind == ChangeKind::Deleted || args.since.is_some() || !history.has_older_logs
+    };
+    let Some(mistake) =
+        LikelyMistake::find(&history.changes, history.offered_since).filter(is_likely)
+    else {
         if history.has_more {
             return;
         }
@@ -261,10 +292,17 @@ fn print_next_commands(context: &Context<'_>, args: &HistoryArgs, history: &Serv
             restore.purpose("to undo a deletion that is older than the logs, use a backup");
         return ui.hint(&context.in_namespace(&restore));
     };
+    // ZooKeeper's own purge, which an earlier or a third-party ensemble has, runs at every start.
+    let pod = seen.members.get(&history.id).and_then(|it| it.pod.as_ref());
+    let caution = if pod.is_some_and(|it| it.security.has_static_port) {
+        ""
+    } else {
+        " restart no server, and"
+    };
     let recover = |goal: String, change: &LoggedChange<'_>, before: i64| {
         for line in recovery_commands(
             name,
-            &goal,
+            [&goal, caution],
             change,
             (history.earliest.zxid <= before).then_some(before),
         ) {
@@ -323,7 +361,7 @@ fn describe(change: &LoggedChange<'_>) -> String {
 /// the snapshots are too new for that, from a backup.
 fn recovery_commands(
     name: &EnsembleName,
-    goal: &str,
+    [goal, caution]: [&str; 2],
     change: &LoggedChange<'_>,
     before: Option<i64>,
 ) -> Vec<Suggestion> {
@@ -349,7 +387,7 @@ fn recovery_commands(
         file
     );
     vec![
-        backup.purpose(format!("{goal}, save the earlier tree")),
+        backup.purpose(format!("{goal},{caution} save the earlier tree")),
         restore(&file).purpose("then restore the subtree"),
     ]
 }

@@ -13,7 +13,7 @@ use crate::zookeeper::snapshot::znode::parent;
 const MAX_PAUSE: i64 = 2_000;
 
 /// How long before a deletion its earlier attempts are looked for, in milliseconds.
-const EARLIER_ATTEMPTS: i64 = 600_000;
+pub(crate) const EARLIER_ATTEMPTS: i64 = 600_000;
 
 /// A deletion that is this many times smaller than the largest counts as routine.
 const ROUTINE_RATIO: u64 = 10;

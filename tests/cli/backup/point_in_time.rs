@@ -88,7 +88,7 @@ async fn the_printed_commands_undo_a_deletion() {
     2026-01-01T00:04:00.000Z   0x200000001   0x300000c59ab0000   10.99.0.1   deleted   3        /app
     --- stderr
     the logs of server 1 reach back to 2026-01-01T00:01:00.000Z (transaction 0x100000001)
-    hint: to undo the deletion of 3 znodes at 2026-01-01T00:04:00.000Z, restart no server, and save the earlier tree: kubectl zk backup zk --before 0x200000001 -o zk-as-before-0x200000001.tgz -n default
+    hint: to undo the deletion of 3 znodes at 2026-01-01T00:04:00.000Z, save the earlier tree: kubectl zk backup zk --before 0x200000001 -o zk-as-before-0x200000001.tgz -n default
     hint: then restore the subtree: kubectl zk restore zk --from zk-as-before-0x200000001.tgz --path /app -n default
     ");
     assert_eq!(world.api.log().matches("/exec").count(), 4, "one download");
