@@ -89,8 +89,9 @@ async fn find_newest(
     )
     .await;
     trial_pod::remove(context, name).await;
-    if is_temporary && let Some(account) = account().await? {
-        cluster.delete_schedule_object(&account).await?;
+    // A failure here must not hide a backup. The schedule takes over an account that stays.
+    if is_temporary && let Ok(Some(account)) = account().await {
+        let _ = cluster.delete_schedule_object(&account).await;
     }
     let (outcome, pod) = ended?;
     let why = match (outcome, pod.and_then(|it| it.last_end)) {

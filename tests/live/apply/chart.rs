@@ -211,6 +211,8 @@ fn the_recipe_recovers_a_lost_namespace() {
     user.run(&back_up).ok();
 
     user.run("lose_namespace").ok();
+    let (create_secret, recover) = recover.split_once('\n').unwrap();
+    user.run(create_secret).ok();
     let upgrade = install.lines().last().unwrap();
     for (value, text) in [("true", "--from s3://"), ("false", "--from FILE")] {
         let refused = user
@@ -224,7 +226,7 @@ fn the_recipe_recovers_a_lost_namespace() {
 
     let archive = s3.path(&format!("zk/{}", s3.names("zk")[0]));
     user.write("zk.tgz.age", fs::read(archive).unwrap());
-    user.run(&recover).ok();
+    user.run(recover).ok();
     assert_eq!(credentials(), before);
     user.run("kubectl get cronjob shop-zk-backup").ok();
     assert_eq!(user.run("prunable_by_label").ok(), "");
