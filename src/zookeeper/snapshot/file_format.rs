@@ -40,9 +40,6 @@ const OPEN_ACL_ID: i64 = -1;
 
 const BUFFER_SIZE: usize = 64 << 10;
 
-/// The limit on the depth of a path. A server writes its snapshots recursively, and runs out of stack at about this depth.
-const MAX_DEPTH: usize = 10_000;
-
 /// A snapshot cannot be read or written.
 #[derive(Debug, thiserror::Error)]
 pub enum BadSnapshot {
@@ -263,11 +260,6 @@ impl<R: Read> Reader<R> {
     /// Checks a znode and adds it to the digest. Servers write znodes in depth-first order.
     fn check_znode(&mut self, node: &StoredZnode) -> Result<(), BadSnapshot> {
         let path = &node.path;
-        if 2 * MAX_DEPTH < path.len() && MAX_DEPTH < path.bytes().filter(|it| *it == b'/').count() {
-            let text =
-                format!("a znode's path has more than {MAX_DEPTH} levels, which is the limit");
-            return Err(io::Error::new(io::ErrorKind::FileTooLarge, text).into());
-        }
         let follows = match (&self.last, parent(path)) {
             (None, None) => path.is_empty(),
             (Some(last), Some(parent)) => {

@@ -411,12 +411,13 @@ fn input_beyond_a_limit_is_refused_before_it_is_read() {
     }
     verify("- </dev/zero", "starts with zeros");
     verify("<(gzip <original | gzip | gzip)", "more than 3 times");
-    for (depth, expected) in [(10_001, "more than 10000 levels"), (10_000, "is missing")] {
-        verify(
-            snapshot([("/a".repeat(depth), 0)]).path().to_str().unwrap(),
-            expected,
-        );
-    }
+    verify(
+        snapshot([("/a".repeat(20_000), 0)])
+            .path()
+            .to_str()
+            .unwrap(),
+        "is missing",
+    );
 }
 
 #[tokio::test(start_paused = true)]
