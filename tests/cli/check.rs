@@ -105,7 +105,7 @@ async fn a_healthy_ensemble() {
     Capacity and settings
       ok        no server's data nearly fills its claim (64Mi of 8Gi on server 3, 0 %; limit 80 %)
       skipped   every file system has room: add --df to measure it
-      ok        the snapshots and logs between two purges fit on the disks (about 64Mi of 8192Mi: 4 snapshots of 0Mi and 64Mi of logs; limit 80 %)
+      ok        the snapshots and logs between two purges fit on the disks (about 4Mi of 8192Mi: 4 snapshots of 0Mi and 4Mi of logs; limit 80 %)
       ok        no server is near its limit of open files (64 of 20000 on server 2, 0 %; limit 80 %)
       ok        no server has many requests waiting (0 requests; limit 500)
       unknown   recent writes were fast: servers 1, 2 and 3 did not report it

@@ -79,7 +79,7 @@ async fn up() {
     insta::assert_snapshot!(change.cloned().collect::<Vec<_>>().join("\n"), @"
     zk-server-1-0 auth
     zk-server-1-0 auth
-    zk-server-1-0 reconfig server.4=10.96.0.4:2888:3888:participant;2181,server.5=10.96.0.5:2888:3888:participant;2181||4294967296
+    zk-server-1-0 reconfig server.1=10.96.0.1:2888:3888:participant,server.2=10.96.0.2:2888:3888:participant,server.3=10.96.0.3:2888:3888:participant,server.4=10.96.0.4:2888:3888:participant,server.5=10.96.0.5:2888:3888:participant|4294967296
     zk-server-1-0 auth
     zk-server-1-0 create /zookeeper/kubectl-zk-
     ");
@@ -162,10 +162,10 @@ async fn roles() {
         outcome.succeeded();
     }
     insta::assert_snapshot!(world.servers.queries().iter().filter(|line| line.contains("reconfig")).cloned().collect::<Vec<_>>().join("\n"), @"
-    zk-server-1-0 reconfig server.4=10.96.0.4:2888:3888:participant;2181,server.5=10.96.0.5:2888:3888:participant;2181||4294967296
-    zk-server-1-0 reconfig server.2=10.96.0.2:2888:3888:observer;2181,server.3=10.96.0.3:2888:3888:observer;2181|4,5|4294967297
-    zk-server-1-0 reconfig |2,3|4294967298
-    zk-server-1-0 reconfig server.2=10.96.0.2:2888:3888:participant;2181,server.3=10.96.0.3:2888:3888:participant;2181||4294967299
+    zk-server-1-0 reconfig server.1=10.96.0.1:2888:3888:participant,server.2=10.96.0.2:2888:3888:participant,server.3=10.96.0.3:2888:3888:participant,server.4=10.96.0.4:2888:3888:participant,server.5=10.96.0.5:2888:3888:participant|4294967296
+    zk-server-1-0 reconfig server.1=10.96.0.1:2888:3888:participant,server.2=10.96.0.2:2888:3888:observer,server.3=10.96.0.3:2888:3888:observer|4294967297
+    zk-server-1-0 reconfig server.1=10.96.0.1:2888:3888:participant|4294967298
+    zk-server-1-0 reconfig server.1=10.96.0.1:2888:3888:participant,server.2=10.96.0.2:2888:3888:participant,server.3=10.96.0.3:2888:3888:participant|4294967299
     ");
 }
 

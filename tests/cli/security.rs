@@ -48,6 +48,10 @@ pub(crate) fn remove_protections(intent: &mut Value) {
         .as_object_mut()
         .unwrap()
         .remove("quorumTls");
+    settings["defaults"]
+        .as_object_mut()
+        .unwrap()
+        .remove("safeguards");
     let defaults = settings["defaults"]["config"].as_object_mut().unwrap();
     defaults.retain(|key, _| !key.starts_with("4lw.") && !key.starts_with("admin."));
     if settings["networkPolicyMode"] == "namespace" {

@@ -98,7 +98,7 @@ fn check_warns_of_what_exceeds_the_heap_and_the_cure_works_in_the_outage() {
     });
     let [heap] = checks(&zk, ["filling-heap"]);
     assert_eq!(heap["result"], "ok", "{heap}");
-    drop(session);
+    session.kill();
     await_until("its znodes are gone", || {
         namespace
             .zk(&["znode", "ls", "zk", "/long-ephemerals", "-o", "name"])
@@ -130,10 +130,12 @@ fn check_warns_of_what_exceeds_the_heap_and_the_cure_works_in_the_outage() {
 fn ten_times_the_disk_in_logs_never_fill_it() {
     let namespace = Namespace::new("burst");
     let disk = Disk::new(&namespace, "size=1g");
+    // The disk is a tmpfs, which counts as the pod's memory.
     let zk = namespace.create(
         "zk",
         &[
             "--replicas=1",
+            "--memory=3Gi",
             "--storage=1Gi",
             "--storage-class",
             &disk.name,

@@ -349,6 +349,8 @@ async fn the_defaults_of_another_plugin_version_are_kept() {
             it["defaults"][key] = before[key].clone();
         }
     });
+    apply(&world, "", "--yes").await.succeeded();
+    assert_eq!(intent(&world), before);
     assert_writes_nothing(&world, "").await;
     apply(&world, "memory: 1Gi", "--yes").await.succeeded();
     assert_eq!(intent(&world)["image"], before["image"]);

@@ -294,7 +294,7 @@ async fn an_exported_schedule_is_equal() {
     world.zk(&format!("{SCHEDULE} {flags}")).await.succeeded();
     says(&exported_unchanged(&world).await, "keepDays: 3");
     world
-        .zk(&format!("{SCHEDULE} --ephemeral-storage 1Gi --yes"))
+        .zk(&format!("{SCHEDULE} --ephemeral-storage 1Gi --unset timeout --unset keep-days --unset compression --unset encrypt-to --yes"))
         .await
         .succeeded();
     // Earlier schedules have neither a record nor a --timeout.

@@ -27,10 +27,9 @@ async fn the_account_of_the_backups_gets_a_cloud_identity() {
     });
     apply(&world, &spec, NIGHT).await.succeeded();
     assert_eq!(value(), "arn:a=b");
-    let omitted = world
-        .zk("backup zk --schedule @daily --to pvc/backups --image zk:1")
-        .await;
-    assert_says(omitted.succeeded(), role);
+    let omits_it = "backup zk --schedule @daily --to pvc/backups --image zk:1";
+    world.zk(omits_it).await.succeeded();
+    assert_eq!(value(), "arn:a=b");
 
     let world = with_claim("").await;
     put(&world, "serviceaccounts", "zk-backup");

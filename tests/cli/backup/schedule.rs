@@ -141,7 +141,7 @@ async fn invalid_flags_are_refused() {
     error: --schedule needs --image, because only a released binary has a default image
     error: invalid argument "backups" for "--to" flag: expected pvc/CLAIM or s3://BUCKET/FOLDER/
     error: --s3-endpoint and --s3-secret need --to s3://BUCKET/FOLDER/
-    error: --schedule none takes neither --to nor --image
+    error: --schedule none takes none of --to, --image and --unset
     "#);
 }
 

@@ -207,18 +207,21 @@ async fn a_restore_grants_access_to_the_users_that_it_brings_back() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn omitted_flags_do_not_go_unnoticed() {
+async fn encryption_ends_only_with_a_flag_and_a_confirmation() {
     let (_, flag) = keys();
     let world = after(&["create zk", &format!("{SCHEDULE} {flag}")]).await;
-    let line = SCHEDULE.replace("--keep=30 --keep-days=9", "");
-    assert!(world.zk(&line).await.failed().stderr.contains(&flag));
-    let said = world.zk(&format!("{line} {flag}")).await;
+    assert!(world.zk(SCHEDULE).await.succeeded().stderr.contains(&flag));
+    let line = format!("{SCHEDULE} --unset encrypt-to");
     assert!(
-        said.succeeded()
+        world
+            .zk(&line)
+            .await
+            .failed()
             .stderr
-            .contains("had --keep=30 --keep-days=9"),
-        "{said}"
+            .contains("unencrypted")
     );
+    let said = world.zk(&format!("{line} --yes")).await;
+    assert!(!said.succeeded().stderr.contains(&flag), "{said}");
 }
 
 #[tokio::test(start_paused = true)]

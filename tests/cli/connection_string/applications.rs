@@ -9,28 +9,6 @@ async fn notes(world: &World, flags: &str) -> String {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_chroot_comes_with_the_setting_that_keeps_curator_in_it() {
-    let world = World::with_zk().await;
-    for (flags, setting) in [
-        ("--for curator", r#".namespace("app")"#),
-        ("--for spring", "CuratorFrameworkCustomizer"),
-        ("--for env", ".ensembleTracker(false)"),
-        ("", ".ensembleTracker(false)"),
-    ] {
-        let said = notes(&world, &format!("--chroot /app {flags}")).await;
-        assert!(said.contains("5.6") && said.contains(setting), "{said}");
-        assert!(!notes(&world, flags).await.contains("5.6"));
-    }
-    for format in ["kafka", "druid", "flink", "nifi"] {
-        assert!(
-            !notes(&world, &format!("--chroot /app --for {format}"))
-                .await
-                .contains("5.6")
-        );
-    }
-}
-
-#[tokio::test(start_paused = true)]
 async fn a_session_timeout_that_the_servers_would_cut_is_named() {
     let world = World::with_zk().await;
     let said = notes(&world, "--for hbase").await;

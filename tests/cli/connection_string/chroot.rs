@@ -10,15 +10,14 @@ async fn every_node_is_made_once() {
     let world = World::with_zk().await;
     let before = world.servers.queries().len();
     let outcome = world.zk(LINE).await;
-    insta::assert_snapshot!(outcome.succeeded(), @r#"
+    insta::assert_snapshot!(outcome.succeeded(), @"
     exit 0
     --- stdout
     zk-client.default.svc:2181/a/b
     --- stderr
     created the znode /a/b, which everyone may change
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
-    note: Curator before 5.6 leaves its chroot when it loses a session, and then writes at the root: upgrade it, build its client with .ensembleTracker(false), or replace the chroot with .namespace("a/b")
-    "#);
+    ");
     let asked = world.servers.queries()[before..].join("\n");
     let session = asked.split_once("zk-server-2-0 session\n").unwrap().1;
     insta::assert_snapshot!(session, @r"
@@ -38,7 +37,6 @@ async fn every_node_is_made_once() {
     --- stderr
     the znode /a/b exists already
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
-    note: Curator before 5.6 leaves its chroot when it loses a session, and then writes at the root: upgrade it, build its client with .ensembleTracker(false), or replace the chroot with .namespace("a/b")
     "#);
     assert_eq!(world.api.changes(), "");
     assert!(

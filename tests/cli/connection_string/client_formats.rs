@@ -62,21 +62,9 @@ async fn each_form() {
             "zk-client.default.svc:2181/x\n",
             "note: the servers cut",
         ),
-        (
-            "env",
-            "ZOOKEEPER=zk-client.default.svc:2181/x\n",
-            "note: Curator before 5.6",
-        ),
-        (
-            "configmap",
-            "apiVersion: v1\nkind: ConfigMap\n",
-            "note: Curator before 5.6",
-        ),
-        (
-            "secret",
-            "apiVersion: v1\nkind: Secret\n",
-            "note: Curator before 5.6",
-        ),
+        ("env", "ZOOKEEPER=zk-client.default.svc:2181/x\n", ""),
+        ("configmap", "apiVersion: v1\nkind: ConfigMap\n", ""),
+        ("secret", "apiVersion: v1\nkind: Secret\n", ""),
     ] {
         let line = format!("connection-string zk --chroot /x --for {form}");
         let outcome = world.zk(&line).await;
@@ -84,12 +72,7 @@ async fn each_form() {
         assert!(outcome.stderr.contains(note), "{outcome}");
         let quiet = world.zk(&format!("{line} -q")).await;
         assert_eq!(quiet.stdout, outcome.stdout);
-        let is_warned = ["curator", "spring"].contains(&form);
-        assert_eq!(
-            quiet.stderr.lines().count(),
-            usize::from(is_warned),
-            "{quiet}"
-        );
+        assert_eq!(quiet.stderr, "");
     }
 }
 
@@ -152,20 +135,4 @@ async fn hbase_refuses_an_ipv6_address_before_any_write() {
             .servers
             .tree(|tree| tree.nodes["/"].children.is_empty())
     );
-}
-
-/// Druid connects through Curator; Pinot, Pulsar and Patroni do not.
-#[tokio::test(start_paused = true)]
-async fn only_users_of_curator_are_warned_outside_the_cluster() {
-    let world = World::with_zk().await;
-    crate::connection_string::service(&world, "zk-client", |service| {
-        service["spec"]["type"] = "LoadBalancer".into();
-        service["status"] = serde_json::json!({"loadBalancer": {"ingress": [{"ip": "192.0.2.7"}]}});
-    });
-    for form in ["druid", "pinot", "pulsar", "patroni"] {
-        let line = format!("connection-string zk --external --for {form}");
-        let outcome = world.zk(&line).await;
-        let warned = outcome.succeeded().stderr.contains("Curator follows");
-        assert_eq!(warned, form == "druid", "{outcome}");
-    }
 }

@@ -9,8 +9,6 @@ use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 
-const TRACKER: &str = "Warning: Curator follows the servers' own list, whose addresses answer only inside the cluster: outside, build its client with .ensembleTracker(false)\n";
-
 /// An ensemble whose client Service has this type.
 async fn exposed(kind: &str) -> World {
     let world = World::with_zk().await;
@@ -57,18 +55,13 @@ async fn the_load_balancers_address() {
             .await;
         assert_eq!(
             (outcome.succeeded().stdout.as_str(), outcome.stderr.as_str()),
-            (string, TRACKER)
+            (string, "")
         );
         assert_eq!(
             world.api.log(),
             "list services fieldSelector=metadata.name=zk-client\nget configmaps/zk\n"
         );
     }
-    // A client without an ensemble tracker needs no warning.
-    let outcome = world
-        .zk("connection-string zk --external --for kafka")
-        .await;
-    assert!(!outcome.succeeded().stderr.contains("Curator"), "{outcome}");
     let outcome = world.zk("connection-string zk --external -o json").await;
     assert!(
         outcome.succeeded().stdout.contains("\"external\": true"),
@@ -193,7 +186,6 @@ async fn an_unexposed_ensemble_gets_hints() {
     zk-client.default.svc:2181
     --- stderr
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
-    note: this ensemble is exposed: a client outside the cluster needs --external, and .ensembleTracker(false)
     note: the servers cut this client's default session timeout from 60 s to 40 s; to allow it: kubectl zk update zk --config maxSessionTimeout=60000 -n default
     ");
 }

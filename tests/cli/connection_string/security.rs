@@ -100,7 +100,6 @@ async fn tls_only() {
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: add to the JVM's flags: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/zookeeper/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM
     hint: to write the TLS files (or a Secret, with --secret instead of -o): kubectl zk tls client zk USER -o /etc/zookeeper/tls -n default
-    Warning: Curator follows the servers' own list, which has only loopback addresses under --tls=only: build its client with .ensembleTracker(false), or use --tls=both
     note: the servers cut this client's default session timeout from 60 s to 40 s; to allow it: kubectl zk update zk --config maxSessionTimeout=60000 -n default
     $ --for kafka --login app --tls-dir /tls/
     zookeeper.connect=zk-client.default.svc:2182

@@ -92,20 +92,6 @@ async fn a_wait_is_printed_once_if_it_lasts() {
 #[tokio::test(start_paused = true)]
 async fn connection_string_advises_only_the_client_that_was_named() {
     let world = created("--tls=only --sasl").await;
-    for (flags, is_warned) in [
-        ("", false),
-        ("--for secret", false),
-        ("--for java", false),
-        ("--for curator", true),
-        ("--for spring", true),
-    ] {
-        let printed = world.zk(&format!("connection-string zk {flags}")).await;
-        assert_eq!(
-            printed.succeeded().stderr.contains("Curator"),
-            is_warned,
-            "{flags}"
-        );
-    }
     world.zk("user create zk app --yes").await.succeeded();
     insta::assert_snapshot!(world.zk("connection-string zk --for java --login app").await.stderr, @"
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it

@@ -32,7 +32,7 @@ async fn the_services_get_their_earlier_addresses() {
 
 /// The claims are copies of those of another namespace.
 #[tokio::test(start_paused = true)]
-async fn new_addresses_need_a_restart_of_some_clients() {
+async fn copied_claims_get_new_addresses() {
     let (world, before) = deleted().await;
     world.api.store(|store| {
         for id in 1..=3 {
@@ -50,8 +50,7 @@ async fn new_addresses_need_a_restart_of_some_clients() {
             );
         }
     });
-    let said = world.zk("create zk --no-wait").await;
-    assert!(said.succeeded().stderr.contains("Curator"), "{said}");
+    world.zk("create zk --no-wait").await.succeeded();
     assert_ne!(addresses(&world), before);
 }
 

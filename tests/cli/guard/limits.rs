@@ -1,6 +1,7 @@
 //! A limit cannot be lowered to where `check` reports a danger.
 
 use super::*;
+use crate::security::created_unprotected;
 
 pub(crate) fn set_data_size(world: &World, mebibytes: u64) {
     let size = format!("data_size\t{}", mebibytes << 20);
@@ -22,7 +23,7 @@ fn hold_ephemerals(world: &World, sessions: i64) {
 
 #[tokio::test(start_paused = true)]
 async fn max_buffer_must_let_every_session_end() {
-    let world = created("").await;
+    let world = created_unprotected("").await;
     world
         .zk("update zk --jvm-flags=-Djute.maxbuffer=8388608")
         .await

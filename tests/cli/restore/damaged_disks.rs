@@ -78,13 +78,13 @@ async fn data_that_no_server_could_load_is_not_written() {
         ("version-2/currentEpoch".into(), "1000".into()),
         (
             "version-2/snapshot.7".into(),
-            std::fs::read(snapshot([("/big", 3_000_000)])).unwrap(),
+            std::fs::read(snapshot([("/big", 42_000_000)])).unwrap(),
         ),
     ];
     let refused = repair(packed(&disk), packed(&[])).await;
     let stderr = &refused.failed().stderr;
     assert!(
-        stderr.contains("-Djute.maxbuffer=8388608") && !stderr.contains("write the data"),
+        stderr.contains("-Djute.maxbuffer=") && !stderr.contains("write the data"),
         "{refused}"
     );
 }

@@ -177,7 +177,7 @@ async fn previews_an_update() {
     world.api.reset();
     let flags = "--memory 2Gi --config tickTime=3000 --storage 9Gi --network-policy";
     let outcome = world.zk(&format!("diff zk {flags}")).await;
-    insta::assert_snapshot!(without_hash(&outcome.failed().stdout), @r"
+    insta::assert_snapshot!(without_hash(&outcome.failed().stdout), @r#"
     intent
       config.initLimit: 10 (default) -> 13 (default)
       config.tickTime: <none> -> 3000
@@ -188,6 +188,8 @@ async fn previews_an_update() {
       missing
     configmap/zk-config-HASH
       missing
+    configmap/zk-addresses
+      data.addresses: "ZK_NAMESPACE=default\nZK_VOLUME_KIB=8388608\nZK_PEER_1_SERVICE_HOST=10.96.0.1\nZK_PEER_1_SERVICE_PORT=2888\nZK_ELECTION_1_SERVICE_PORT=3888\nZK_PEER_2_SERVICE_HOST=10.96.0.2\nZK_PEER_2_SERVICE_PORT=2888\nZK_ELECTION_2_SERVICE_PORT=3888\nZK_PEER_3_SERVICE_HOST=10.96.0.3\nZK_PEER_3_SERVICE_PORT=2888\nZK_ELECTION_3_SERVICE_PORT=3888\n" -> "ZK_NAMESPACE=default\nZK_VOLUME_KIB=9437184\nZK_PEER_1_SERVICE_HOST=10.96.0.1\nZK_PEER_1_SERVICE_PORT=2888\nZK_ELECTION_1_SERVICE_PORT=3888\nZK_PEER_2_SERVICE_HOST=10.96.0.2\nZK_PEER_2_SERVICE_PORT=2888\nZK_ELECTION_2_SERVICE_PORT=3888\nZK_PEER_3_SERVICE_HOST=10.96.0.3\nZK_PEER_3_SERVICE_PORT=2888\nZK_ELECTION_3_SERVICE_PORT=3888\n"
     statefulset.apps/zk-server-1
       spec.template.spec.containers[zookeeper-server-1].env[ZK_SERVER_HEAP].value: 614 -> 1228
       spec.template.spec.containers[zookeeper-server-1].livenessProbe.failureThreshold: 8 -> 10
@@ -209,7 +211,7 @@ async fn previews_an_update() {
       spec.template.spec.containers[zookeeper-server-3].resources.requests.memory: 1Gi -> 2Gi
       spec.template.spec.volumes[config].configMap.name: zk-config-HASH -> zk-config-HASH
       spec.volumeClaimTemplates[0].spec.resources.requests.storage: 8Gi -> 9Gi
-    ");
+    "#);
     let unset = world
         .zk("diff zk --unset cpu-limit --config tickTime-")
         .await;

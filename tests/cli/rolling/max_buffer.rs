@@ -1,4 +1,4 @@
-//! `jute.maxbuffer` is too small for the stored data. Every verb suggests raising it, never
+//! A stored transaction is longer than a server can read. Every verb suggests raising that limit, never
 //! replacing the disk.
 
 use crate::fake::World;
@@ -6,11 +6,11 @@ use crate::fake::controllers::PodOutcome;
 use crate::fake::without_hash;
 use crate::rolling::ensemble;
 
-/// The exit message of ZooKeeper 3.9.5 for a log with a 3 MB transaction.
-const SAID: &str = "java.lang.RuntimeException: Unable to run quorum server \n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: Unreasonable length = 3000090\n\tat org.apache.jute.BinaryInputArchive.checkLength(BinaryInputArchive.java:168)\n\t... 4 common frames omitted\n";
+/// The exit message of ZooKeeper 3.9.5 for a log with a 90 MB transaction.
+const SAID: &str = "java.lang.RuntimeException: Unable to run quorum server \n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: Unreasonable length = 90000090\n\tat org.apache.jute.BinaryInputArchive.checkLength(BinaryInputArchive.java:168)\n\t... 4 common frames omitted\n";
 
 /// The suggested command.
-const RAISE: &str = "kubectl zk update zk --jvm-flags=-Djute.maxbuffer=8388608 -n default\n";
+const RAISE: &str = "kubectl zk update zk --memory 7Gi -n default\n";
 
 /// Runs the suggested command.
 async fn raise(world: &World) {
@@ -32,10 +32,10 @@ async fn the_limit_is_raised_and_no_disk_is_given_up() {
     (1 of 6) save the settings: config.initLimit: 10 (default) -> 19 (default), memory: 1Gi -> 2Gi
     (2 of 6) apply configmap/zk-config-HASH, statefulset.apps/zk-server-2
     (3 of 6) restart server 2
-    server 2: crashed: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090
-    waiting: server 2: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090
-    error: cannot update ensemble zk: server 2: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090
-    hint: kubectl zk update zk --jvm-flags=-Djute.maxbuffer=8388608 -n default
+    server 2: crashed: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 90000090
+    waiting: server 2: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 90000090
+    error: cannot update ensemble zk: server 2: its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 90000090
+    hint: kubectl zk update zk --memory 7Gi -n default
     hint: kubectl zk status zk -n default
     hint: to go back: kubectl zk update zk --undo -n default
     ");
@@ -67,13 +67,14 @@ async fn without_a_quorum() {
     raise(&world).await;
 }
 
-/// `--jvm-flags` replaces all current flags.
+/// With `-Xmx`, more memory changes nothing, and `--jvm-flags` replaces all current flags.
 #[tokio::test(start_paused = true)]
 async fn other_flags_stay() {
     let world = ensemble(3, 0).await;
     decide(&world, "zk-server-2", PodOutcome::Ended(1, SAID));
-    let outcome = world.zk("update zk --jvm-flags=-XX:+UseZGC").await;
-    let hint = "hint: kubectl zk update zk --jvm-flags='-XX:+UseZGC -Djute.maxbuffer=8388608' -n default\n";
+    let outcome = world.zk("update zk --jvm-flags=-Xmx512m").await;
+    let hint =
+        "hint: kubectl zk update zk --jvm-flags='-Xmx512m -Djute.maxbuffer=268435456' -n default\n";
     assert!(outcome.failed().stderr.contains(hint), "{outcome}");
 }
 

@@ -134,7 +134,7 @@ async fn a_disk_is_replaced_only_if_it_cannot_be_resized() {
     world.zk(&resize("10Gi")).await.succeeded();
     fill_one_mebibyte(&world);
     let many = "1Gi --config autopurge.snapRetainCount=1000";
-    let said = refuses(&world, &resize(many), "needs 1331Mi for 1001 snapshots").await;
+    let said = refuses(&world, &resize(many), "needs 1256Mi for 1001 snapshots").await;
     assert!(said.ends_with("--storage 3Gi\n"), "{said}");
     world
         .zk(&resize("3Gi --config autopurge.snapRetainCount=1000"))
@@ -354,9 +354,9 @@ async fn the_data_must_fit_into_another_class_of_the_same_size() {
     fill_one_mebibyte(&world);
     let line = format!("{MOVE} --config autopurge.snapRetainCount=9000");
     let said = refuses(&world, &line, "does not fit into 8Gi").await;
-    assert!(said.ends_with("--storage 23Gi\n"), "{said}");
+    assert!(said.ends_with("--storage 22Gi\n"), "{said}");
     world
-        .zk(&format!("{line} --storage 23Gi"))
+        .zk(&format!("{line} --storage 22Gi"))
         .await
         .succeeded();
 }

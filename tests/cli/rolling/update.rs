@@ -156,12 +156,13 @@ async fn as_json() {
                 "action": "apply",
                 "objects": [
                     "configmap/zk-config-HASH",
+                    "configmap/zk-addresses",
                     "statefulset.apps/zk-server-1"
                 ],
                 "servers": [
                     1
                 ],
-                "what": "apply configmap/zk-config-HASH, statefulset.apps/zk-server-1"
+                "what": "apply configmap/zk-config-HASH, configmap/zk-addresses, statefulset.apps/zk-server-1"
             },
             {
                 "action": "restart",

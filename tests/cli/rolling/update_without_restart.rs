@@ -68,13 +68,13 @@ async fn larger_disks() {
     world.zk("restart zk --id 2 -q").await.succeeded();
     world.api.reset();
     let outcome = updated(&world, "--storage 16Gi").await;
-    insta::assert_snapshot!(said(&outcome), @r"
+    insta::assert_snapshot!(said(&outcome), @"
     (1 of 3) save the settings: storage: 8Gi -> 16Gi
     (2 of 3) grow the disks of servers 1, 2 and 3 to 16Gi
-    (3 of 3) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
+    (3 of 3) apply 1 configmap, 3 statefulsets
     ensemble/zk updated
     ");
-    insta::assert_snapshot!(done(&world), @r"
+    insta::assert_snapshot!(done(&world), @"
     patch configmaps/zk fieldManager=kubectl-zk
     patch persistentvolumeclaims/data-zk-server-1-0 fieldManager=kubectl-zk
     patch persistentvolumeclaims/data-zk-server-2-0 fieldManager=kubectl-zk
@@ -83,6 +83,7 @@ async fn larger_disks() {
     patch persistentvolumeclaims/data-zk-server-1-0
     patch persistentvolumeclaims/data-zk-server-2-0
     patch persistentvolumeclaims/data-zk-server-3-0
+    patch configmaps/zk-addresses fieldManager=kubectl-zk fieldValidation=Strict force=true
     delete statefulsets/zk-server-1 uid=statefulsets/zk-server-1#1 propagationPolicy=Orphan
     patch statefulsets/zk-server-1 fieldManager=kubectl-zk fieldValidation=Strict
     delete statefulsets/zk-server-2 uid=statefulsets/zk-server-2#1 propagationPolicy=Orphan

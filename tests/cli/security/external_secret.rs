@@ -255,8 +255,8 @@ async fn keys_and_names_of_openssl_are_accepted_or_refused_with_the_reason() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_names_of_curator_and_of_new_servers_are_asked_for() {
-    let names = ["client", "peer-1", "peer-2", "peer-3"].map(|it| format!("zk-{it}.default.svc"));
+async fn the_names_of_all_servers_are_asked_for() {
+    let names = ["client", "peer-1", "peer-2"].map(|it| format!("zk-{it}.default.svc"));
     let world = Company::new(&names.join(" ")).ensemble("").await;
     for line in [
         "check zk",
@@ -264,18 +264,13 @@ async fn the_names_of_curator_and_of_new_servers_are_asked_for() {
         "update zk --sasl --dry-run",
         "connection-string zk --verify",
     ] {
-        says(
-            &world,
-            line,
-            "zk-peer-3.default.svc.cluster.local, so Curator",
-        )
-        .await;
+        says(&world, line, "does not name zk-peer-3.default.svc, so").await;
     }
     world.zk("status zk --exit-code").await.succeeded();
     says(
         &world,
         "scale zk --replicas 5 --dry-run",
-        "does not name zk-peer-4.default.svc,",
+        "zk-peer-4.default.svc,",
     )
     .await
     .succeeded();

@@ -106,7 +106,7 @@ fn each_figure_is_that_of_the_server_nearest_to_the_limit() {
     growing-metrics = about 10Mi of a heap of 614Mi for 500 top-level names; limit 25 %
     slow-disk = median 5 ms on server 2; limit 100 ms
     old-snapshot = at most 100 transactions in this epoch; limit 1000000
-    large-session = 500 bytes of watched and 5000 bytes of ephemeral paths; limit 80 % of jute.maxbuffer of 1048575 bytes
+    large-session = 500 bytes of watched paths, limit 80 % of jute.maxbuffer of 1048575 bytes; 5000 bytes of ephemeral paths, limit 40 % of 41287679 bytes
     ");
 }
 
