@@ -678,7 +678,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --bootstrap)
-                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "true false always" -- "${cur}"))
                     return 0
                     ;;
                 --release)
@@ -805,7 +805,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__backup)
-            opts="-o -h -n -s -v -q -y --file --compression --encrypt-to --s3-endpoint --from --before --decrypt-with --keep --keep-days --timeout --schedule --to --image --s3-secret --ephemeral-storage --service-account-annotation --dry-run --record --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes verify show diff schedule"
+            opts="-o -h -n -s -v -q -y --file --compression --encrypt-to --s3-endpoint --from --before --decrypt-with --keep --keep-days --timeout --schedule --to --image --s3-secret --ephemeral-storage --service-account-annotation --unset --dry-run --record --find-newest --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes verify show diff schedule"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -912,8 +912,16 @@ _kubectl__zk() {
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
+                --unset)
+                    COMPREPLY=($(compgen -W "keep keep-days compression encrypt-to s3-endpoint s3-secret ephemeral-storage service-account-annotation timeout" -- "${cur}"))
+                    return 0
+                    ;;
                 --dry-run)
                     COMPREPLY=($(compgen -W "none client server" -- "${cur}"))
+                    return 0
+                    ;;
+                --find-newest)
+                    COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -8717,12 +8725,16 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__znode__subcmd__history)
-            opts="-o -h -n -s -v -q -y --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --since --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
+                --since)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
                 --output)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
@@ -9375,6 +9387,10 @@ _kubectl__zk() {
                     ;;
                 --bytes)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --hard)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --dry-run)

@@ -188,8 +188,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s f -l fil
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l delete-users -d 'Allow deleting the users that the file does not list, or only the named ones' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l weaken-security -d 'Allow weakening TLS, logins or the NetworkPolicy, or only one object, such as tls, backup, user/NAME or allowFrom/NAMESPACE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined, and do not try a new image first; with values, only if they name all settings that change (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l bootstrap -d 'Whether an ensemble that does not exist may be created without data' -r -f -a "true\t''
-false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l bootstrap -d 'Whether an ensemble that does not exist may be created without data; true allows it unless the file\'s backup destination has backups of it' -r -f -a "true\t''
+false\t''
+always\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l release -d 'Name of this deployment, such as a commit: wait for Secrets, revert an update with which no server serves, and let no retry or rollback reuse a consent [default: $KUBECTL_ZK_RELEASE]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
@@ -949,6 +950,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -f -a "get" -d 'Show the quotas at, above and below a znode'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -f -a "set" -d 'Set the quota of a subtree; a limit that is not given stays as it is'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -f -a "rm" -d 'Remove the quota of a subtree'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -l since -d 'List the changes since this time (2027-03-01T14:05:00Z), age (10m) or transaction (0x…) [default: one screen on a terminal, and otherwise all]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -s o -l output -d 'Output format: json, yaml, name, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -l context -d 'The kubeconfig context to use' -r
@@ -1145,16 +1147,26 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep -d 'Keep only the ensemble\'s newest N backups in the directory; with --schedule, defaults to 7 unless --keep-days is given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep-days -d 'Keep only the backups of the last DAYS days in the directory; with --keep, a backup stays if either flag keeps it' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l timeout -d 'Maximum time for a server to send the data; without --before, the leader buffers client writes in memory meanwhile' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l schedule -d 'Schedule backups, in cron format: "0 3 * * *", @daily; none removes the schedule' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l timeout -d 'Maximum time for a server to send the data; without --before, the leader buffers client writes in memory meanwhile [default: 10m]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l schedule -d 'Schedule backups, in cron format: "0 3 * * *", @daily; none removes the schedule. An existing schedule keeps what the flags omit' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l to -d 'Destination of scheduled backups: pvc/CLAIM, or s3://BUCKET/FOLDER/' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l image -d 'Image of the backup jobs, which must contain kubectl-zk; required in a build from source [default: the schedule\'s custom image, or else this plugin version\'s image]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l image -d 'Image of the backup jobs, which must contain kubectl-zk; a new schedule needs it in a build from source [default: the schedule\'s custom image, or else this plugin version\'s image]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-secret -d 'Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l ephemeral-storage -d 'Ephemeral storage of the backup jobs; a bucket needs twice the size of the data [default: the cluster\'s default]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l service-account-annotation -d 'Annotation of the backup jobs\' service account, such as their cloud identity (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l unset -d 'Reset a flag of the schedule to its default (can be repeated)' -r -f -a "keep\t''
+keep-days\t''
+compression\t''
+encrypt-to\t''
+s3-endpoint\t''
+s3-secret\t''
+ephemeral-storage\t''
+service-account-annotation\t''
+timeout\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l dry-run -d 'Only show which backups would be written and deleted. With --schedule, print its objects, which server has the API server check first' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l find-newest -d 'Write the name of the ensemble\'s newest backup in the folder to this file, and take none' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -2041,7 +2053,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_se
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s o -l output -d 'Directory to write the files to' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l secret-name -d 'Name of the Secret, instead of NAME-tls-USER' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l secret-namespace -d 'Namespace of the Secret. Outside the ensemble\'s, no other command renews or deletes it' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l days -d 'Number of days for which the certificate is valid' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l days -d 'Number of days for which the certificate is valid [default: as for the one that it replaces, or 365]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l dry-run -d 'Only check the destination, and neither write nor print a key' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
