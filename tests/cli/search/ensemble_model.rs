@@ -51,6 +51,8 @@ pub(crate) struct Process {
     pub(crate) is_old: bool,
     /// It runs without `reconfigEnabled=true`.
     pub(crate) is_static: bool,
+    /// Its `zoo.cfg` has the client port, so its line needs no client address.
+    pub(crate) has_static_port: bool,
     /// The member list that it bootstraps with.
     pub(crate) founds: Option<MemberList>,
     /// It has read its disk, which requires the identity Secret.
@@ -223,6 +225,11 @@ impl EnsembleModel {
                 self.violations.insert(format!(
                     "second ensemble: server {id} runs with other data than the leader"
                 ));
+            }
+            let line = self.list.lines.get(&server.id);
+            if !server.has_static_port && line.is_some_and(|it| !it.has_client_address) {
+                self.violations
+                    .insert(format!("server {} has no client port", server.id));
             }
             server.synced = true;
             (disk.last, disk.empty, disk.generation) = (last, false, generation);

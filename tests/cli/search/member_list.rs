@@ -15,6 +15,7 @@ pub(crate) const BAD_VERSION: i32 = -103;
 pub(crate) struct Line {
     pub(crate) host: String,
     pub(crate) votes: bool,
+    pub(crate) has_client_address: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -28,12 +29,26 @@ impl MemberList {
     pub(crate) fn of(ids: impl Iterator<Item = u8>) -> Self {
         let line = |id: u8| {
             let host = format!("10.96.0.{id}");
-            (id, Line { host, votes: true })
+            (
+                id,
+                Line {
+                    host,
+                    votes: true,
+                    has_client_address: false,
+                },
+            )
         };
         Self {
             version: 0,
             lines: ids.map(line).collect(),
         }
+    }
+
+    pub(crate) fn with_client_addresses(mut self) -> Self {
+        for line in self.lines.values_mut() {
+            line.has_client_address = true;
+        }
+        self
     }
 
     pub(crate) fn votes(&self, id: u8) -> bool {
@@ -52,22 +67,20 @@ impl MemberList {
         voters.len() < 2 * so
     }
 
-    /// Returns the list after the reconfiguration `JOINING|LEAVING|VERSION`.
+    /// Returns the list after the reconfiguration `MEMBERS|VERSION`.
     pub(crate) fn changed(&self, change: &str) -> Result<Self, i32> {
-        let mut parts = change.split('|');
-        let [joining, leaving, version] = [(); 3].map(|()| parts.next().unwrap_or_default());
+        let (members, version) = change.split_once('|').unwrap();
         if version.parse() != Ok(self.version) {
             return Err(BAD_VERSION);
         }
         let mut list = self.clone();
-        for id in leaving.split(',').filter_map(|id| id.parse().ok()) {
-            list.lines.remove(&id);
-        }
-        for text in joining.split(',').filter(|text| !text.is_empty()) {
+        list.lines.clear();
+        for text in members.split(',') {
             let (id, rest) = text.trim_start_matches("server.").split_once('=').unwrap();
             let line = Line {
                 host: rest.split(':').next().unwrap_or_default().to_owned(),
                 votes: rest.contains(":participant"),
+                has_client_address: rest.contains(';'),
             };
             list.lines.insert(id.parse().unwrap(), line);
         }
@@ -78,9 +91,14 @@ impl MemberList {
     /// The list in ZooKeeper's format.
     pub(crate) fn text(&self) -> String {
         let mut text = String::new();
-        for (id, Line { host, votes }) in &self.lines {
-            let role = if *votes { "participant" } else { "observer" };
-            let _ = writeln!(text, "server.{id}={host}:2888:3888:{role};2181");
+        for (id, line) in &self.lines {
+            let role = if line.votes {
+                "participant"
+            } else {
+                "observer"
+            };
+            let client = if line.has_client_address { ";2181" } else { "" };
+            let _ = writeln!(text, "server.{id}={}:2888:3888:{role}{client}", line.host);
         }
         text + &format!("version={:x}", self.version)
     }

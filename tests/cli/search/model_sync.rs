@@ -115,7 +115,7 @@ fn process(store: &Store, name: &str, pod: &Value) -> Process {
     let (is_old, is_static) = (is_old(pod), variable(pod, "ZK_STATIC").is_some());
     // An old server has no start script, and always has a list to bootstrap with.
     let founds = is_old.then(|| {
-        let list = MemberList::of(founders(pod).into_iter());
+        let list = MemberList::of(founders(pod).into_iter()).with_client_addresses();
         if is_static {
             list
         } else {
@@ -128,6 +128,7 @@ fn process(store: &Store, name: &str, pod: &Value) -> Process {
         claim: claim.map(uid).unwrap_or_default(),
         is_old,
         is_static,
+        has_static_port: is_old || variable(pod, "ZK_STATIC_CLIENT_PORT").is_some(),
         founds,
         began: is_old,
         refused: false,

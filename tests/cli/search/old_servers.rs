@@ -39,7 +39,7 @@ pub(crate) fn with_pod_names(mut list: MemberList) -> MemberList {
     for (id, line) in &mut list.lines {
         line.host = format!("{}.old-headless.default.svc.cluster.local", pod_name(*id));
     }
-    list
+    list.with_client_addresses()
 }
 
 /// Creates the source, and the StorageClass and nodes that the preflight requires. The old pods
