@@ -1,5 +1,6 @@
 //! The purge of snapshots and logs by age and space, and the limits that follow the volume.
 
+use std::process::Command;
 use std::fs::File;
 use std::time::Duration;
 use std::time::SystemTime;
@@ -81,13 +82,19 @@ fn three_whole_snapshots_stay_whatever_their_age() {
 }
 
 #[test]
-fn interrupted_compressed_snapshots_do_not_count() {
-    let pod = with_history(&[95, 94, 93]);
-    for name in ["10.gz", "14.gz", "18.snappy", "1c.snappy"] {
-        write(&pod, &format!("snapshot.1000000{name}"), "", 90);
+fn a_compressed_snapshot_counts_only_if_it_is_whole() {
+    let disk = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/wire/3.9.5/disk-snappy.tgz");
+    let mut tar = Command::new("tar");
+    let snappy = tar.args(["-xOzf", disk, "version-2/snapshot.10000000f.snappy"]).output().unwrap();
+    for (extension, bytes) in [("snappy", snappy.stdout), ("gz", std::fs::read(disk).unwrap())] {
+        for (missing, expected) in [(0, &[8, 12][..]), (20, &[4, 8, 12])] {
+            let pod = with_history(&[95, 94, 93]);
+            let path = pod.path(&format!("version-2/snapshot.100000010.{extension}"));
+            std::fs::write(path, &bytes[..bytes.len() - missing]).unwrap();
+            pod.starts();
+            assert_eq!(kept(&pod, "snapshot"), expected, "{extension}");
+        }
     }
-    pod.starts();
-    assert_eq!(kept(&pod, "snapshot"), [4, 8, 12]);
 }
 
 #[test]
