@@ -60,6 +60,10 @@ pub(super) async fn examine(
             .unwrap_or(seen);
         load = sizing::profile(seen);
         load.unmeasured = transition.unmeasured(seen);
+        // The longest transaction that a server can read follows its heap.
+        if let Some(pod) = seen.leader().and_then(|it| it.0.pod.as_ref()) {
+            load.largest_transaction = largest_proposal(context, pod).await.unwrap_or(0);
+        }
     }
     if !transition.examines_znodes() {
         return (load, None);

@@ -215,3 +215,20 @@ async fn a_lower_heap_must_hold_the_metrics() {
         .await
         .succeeded();
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_lower_heap_must_read_the_logged_transactions() {
+    let world = created("--memory 7Gi").await;
+    world
+        .servers
+        .respond_with("91/48/91", "91/48/90000000".to_owned());
+    let said = refusal(&world, "update zk --memory 1Gi --yes").await;
+    assert!(
+        said.contains("a transaction in the logs has 90000000 bytes"),
+        "{said}"
+    );
+    world
+        .zk("update zk --memory 6Gi --dry-run")
+        .await
+        .succeeded();
+}
