@@ -81,7 +81,6 @@ pub(crate) fn flink(string: &ConnectString, security: &ClientSecurity) -> String
     let values = [
         ("quorum", Some(json!(string.hosts()))),
         ("path.root", string.chroot.path().map(|it| json!(it))),
-        ("client.ensemble-tracker", Some(json!(false))),
         ("client.acl", has_login.then(|| json!("creator"))),
     ];
     let lines = values.into_iter().filter_map(|(key, value)| {
@@ -97,7 +96,6 @@ pub(crate) fn flink(string: &ConnectString, security: &ClientSecurity) -> String
 pub(crate) fn nifi(string: &ConnectString, security: &ClientSecurity) -> String {
     let mut values = vec![("connect.string", string.hosts())];
     values.extend(string.chroot.path().map(|it| ("root.node", it.to_owned())));
-    values.push(("client.ensembleTracker", "false".to_owned()));
     if let Some(tls) = &security.tls {
         values.push(("client.secure", "true".to_owned()));
         values.push(("security.truststore", tls.path(TRUST_KEY)));

@@ -1,4 +1,4 @@
-//! What `connection-string` says about Curator, session timeouts, Flink, `NiFi` and `BookKeeper`.
+//! What `connection-string` says about session timeouts, Flink, `NiFi` and `BookKeeper`.
 
 use crate::fake::World;
 use crate::security::created;
@@ -53,26 +53,22 @@ async fn flink_nifi_and_bookkeeper() {
     insta::assert_snapshot!(all, @r#"
     high-availability.type: zookeeper
     high-availability.zookeeper.quorum: "zk-peer-1.default.svc:2181,zk-peer-2.default.svc:2181,zk-peer-3.default.svc:2181"
-    high-availability.zookeeper.client.ensemble-tracker: false
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: for config.yaml; also set high-availability.storageDir
     note: the servers cut this client's default session timeout from 60 s to 40 s; to allow it: kubectl zk update zk --config maxSessionTimeout=60000 -n default
     high-availability.type: zookeeper
     high-availability.zookeeper.quorum: "zk-client.default.svc:2182"
     high-availability.zookeeper.path.root: "/apps/a"
-    high-availability.zookeeper.client.ensemble-tracker: false
     high-availability.zookeeper.client.acl: "creator"
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: for config.yaml; also set high-availability.storageDir
     note: add to env.java.opts.all: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/zookeeper/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM -Djava.security.auth.login.config=/etc/zookeeper/jaas.conf -Dzookeeper.fips-mode=false
     note: the servers cut this client's default session timeout from 60 s to 40 s; to allow it: kubectl zk update zk --config maxSessionTimeout=60000 -n default
     nifi.zookeeper.connect.string=zk-peer-1.default.svc:2181,zk-peer-2.default.svc:2181,zk-peer-3.default.svc:2181
-    nifi.zookeeper.client.ensembleTracker=false
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: for nifi.properties; give zk-provider in state-management.xml the same Connect String and Root Node
     nifi.zookeeper.connect.string=zk-client.default.svc:2182
     nifi.zookeeper.root.node=/apps/a
-    nifi.zookeeper.client.ensembleTracker=false
     nifi.zookeeper.client.secure=true
     nifi.zookeeper.security.truststore=/etc/zookeeper/tls/ca.crt
     nifi.zookeeper.security.truststoreType=PEM

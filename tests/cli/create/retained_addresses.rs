@@ -20,8 +20,7 @@ async fn deleted() -> (World, [Value; 4]) {
 #[tokio::test(start_paused = true)]
 async fn the_services_get_their_earlier_addresses() {
     let (world, before) = deleted().await;
-    let said = world.zk("create zk --no-wait").await;
-    assert!(!said.succeeded().stderr.contains("Curator"), "{said}");
+    world.zk("create zk --no-wait").await.succeeded();
     assert_eq!(addresses(&world), before);
     // Without a dry run, the plugin predicts what becomes of the fields that it has applied.
     world.zk("create zk").await.succeeded();
