@@ -18,6 +18,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::formatting::count;
 use crate::ensemble::moment::LogPosition;
 use crate::ensemble::moment::Moment;
+use crate::ensemble::observed::Intent;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
@@ -124,7 +125,11 @@ pub(super) async fn run(context: &Context<'_>, mut args: HistoryArgs) -> Result<
     }
     print_extent(context, &args, &seen, &history);
     if is_table {
-        print_next_commands(context, &args, &seen, &history);
+        print_next_commands(context, &args, &history);
+        let intent = context.cluster.intent(&args.name).await;
+        if !matches!(intent, Ok((Intent::Known(it), _)) if it.purges_by_age()) {
+            ui.status("restart no server before an undo, because its start may purge these logs");
+        }
     }
     Ok(Exit::Success)
 }
@@ -270,12 +275,7 @@ fn read_history(
     })
 }
 
-fn print_next_commands(
-    context: &Context<'_>,
-    args: &HistoryArgs,
-    seen: &Observed,
-    history: &ServerHistory,
-) {
+fn print_next_commands(context: &Context<'_>, args: &HistoryArgs, history: &ServerHistory) {
     let (ui, name, path) = (context.ui, &args.name, &args.path);
     // The last write of a busy subtree is no likely mistake, unless the user has named the period.
     let is_likely = |it: &LikelyMistake<'_>| {
@@ -292,17 +292,10 @@ fn print_next_commands(
             restore.purpose("to undo a deletion that is older than the logs, use a backup");
         return ui.hint(&context.in_namespace(&restore));
     };
-    // ZooKeeper's own purge, which an earlier or a third-party ensemble has, runs at every start.
-    let pod = seen.members.get(&history.id).and_then(|it| it.pod.as_ref());
-    let caution = if pod.is_some_and(|it| it.security.has_static_port) {
-        ""
-    } else {
-        " restart no server, and"
-    };
     let recover = |goal: String, change: &LoggedChange<'_>, before: i64| {
         for line in recovery_commands(
             name,
-            [&goal, caution],
+            &goal,
             change,
             (history.earliest.zxid <= before).then_some(before),
         ) {
@@ -361,7 +354,7 @@ fn describe(change: &LoggedChange<'_>) -> String {
 /// the snapshots are too new for that, from a backup.
 fn recovery_commands(
     name: &EnsembleName,
-    [goal, caution]: [&str; 2],
+    goal: &str,
     change: &LoggedChange<'_>,
     before: Option<i64>,
 ) -> Vec<Suggestion> {
@@ -387,7 +380,7 @@ fn recovery_commands(
         file
     );
     vec![
-        backup.purpose(format!("{goal},{caution} save the earlier tree")),
+        backup.purpose(format!("{goal}, save the earlier tree")),
         restore(&file).purpose("then restore the subtree"),
     ]
 }

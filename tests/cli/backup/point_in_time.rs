@@ -457,3 +457,14 @@ async fn a_terminal_gets_one_screen_unless_a_period_is_given() {
     assert_eq!(period.lines().count(), 41);
     assert_eq!(world.zk("znode history zk").await.stdout, period);
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_purge_of_zookeeper_forbids_a_restart() {
+    let world = ensemble([&Disk::new(INCIDENT); 3]).await;
+    world
+        .zk("update zk --config autopurge.purgeInterval=1 --yes")
+        .await
+        .succeeded();
+    let history = world.zk("znode history zk /app").await;
+    assert!(history.stderr.contains("restart no server"), "{history}");
+}
