@@ -211,6 +211,18 @@ fn all_users() {
     search("users", &pairs, seed(), |_| strides);
 }
 
+/// No server of an earlier ensemble may lose its client port, whatever meets the upgrade.
+#[test]
+fn all_upgrades() {
+    let others = ["undo", "up", "down", "replace-1", "restart", "upgrade"];
+    let pairs = others.map(|it| format!("3; upgrade; {it};").parse().unwrap());
+    let (pairs, strides) = match env::var("SEARCH").as_deref() {
+        Ok("all" | "more") => (pairs.to_vec(), MANY),
+        _ => (sample(2, pairs), for_tier()),
+    };
+    search("upgrades", &pairs, seed(), |_| strides);
+}
+
 /// Stalls the first command for an hour before its last request with these words.
 fn stalled_before(pair: &str, words: &str) -> (Schedule, Run) {
     let (starts, mut schedule) = (Starts::new(), pair.parse::<Schedule>().unwrap());

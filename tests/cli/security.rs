@@ -48,15 +48,22 @@ pub(crate) fn remove_protections(intent: &mut Value) {
         .as_object_mut()
         .unwrap()
         .remove("quorumTls");
-    settings["defaults"]
-        .as_object_mut()
-        .unwrap()
-        .remove("safeguards");
     let defaults = settings["defaults"]["config"].as_object_mut().unwrap();
     defaults.retain(|key, _| !key.starts_with("4lw.") && !key.starts_with("admin."));
     if settings["networkPolicyMode"] == "namespace" {
         settings["networkPolicyMode"] = "open".into();
     }
+    *text = settings.to_string().into();
+    remove_safeguards(intent);
+}
+
+pub(crate) fn remove_safeguards(intent: &mut Value) {
+    let text = &mut intent["data"]["ensemble.json"];
+    let mut settings: Value = text.as_str().unwrap().parse().unwrap();
+    settings["defaults"]
+        .as_object_mut()
+        .unwrap()
+        .remove("safeguards");
     *text = settings.to_string().into();
 }
 

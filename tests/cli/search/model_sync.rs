@@ -104,7 +104,12 @@ impl EnsembleModel {
         let sealed = one(store, "configmaps", "zk-founded").is_some();
         let may_found = disk.list.is_none() && disk.empty && !sealed;
         if may_found && founders.contains(&server.id) {
-            server.founds = Some(MemberList::of(founders.into_iter()));
+            let list = MemberList::of(founders.into_iter());
+            server.founds = Some(if server.has_static_port {
+                list
+            } else {
+                list.with_client_addresses()
+            });
         }
     }
 }

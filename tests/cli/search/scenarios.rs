@@ -23,6 +23,7 @@ use crate::search::safeguards::Safeguards;
 use crate::search::users;
 use crate::search::world::Shared;
 use crate::search::world::World;
+use crate::security::remove_safeguards;
 
 /// The numbers of voters.
 pub(crate) const SIZES: [u8; 4] = [1, 2, 3, 5];
@@ -74,6 +75,8 @@ pub(crate) enum Start {
     Kept,
     /// It serves.
     Serves,
+    /// It serves with the client addresses in its member list, and without the safeguards.
+    Earlier,
     /// It serves, and has a user.
     WithUser,
     /// That user has an old and a new password.
@@ -120,6 +123,7 @@ pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
         "restart-1" if 1 < size => "restart zk --id 1".to_owned(),
         "memory" => "update zk --memory 2Gi".to_owned(),
         "setting" => "update zk --config tickTime=3000".to_owned(),
+        "upgrade" => "update zk".to_owned(),
         "undo" => "update zk --undo".to_owned(),
         "move" if 2 < size => "update zk --storage-class fast --replace-disks".to_owned(),
         "move-back" if 2 < size => "update zk --undo --replace-disks".to_owned(),
@@ -161,6 +165,7 @@ pub(crate) fn start(verbs: [&str; 2]) -> Option<Start> {
         () if ADOPTIONS.into_iter().any(has) => Some(Start::Adopting),
         () if has("create-new") && has("create-kept") => None,
         () if RECOVERIES.into_iter().any(has) && (has("create-new") || has("create-kept")) => None,
+        () if has("upgrade") => Some(Start::Earlier),
         () if has("user-drop-old") => Some(Start::Rotating),
         () if verbs.into_iter().any(|it| users::line(it).is_some()) => Some(Start::WithUser),
         () if has("restore-undo") => Some(Start::Restoring),
@@ -205,6 +210,14 @@ impl Starts {
                 &of(Start::Nothing),
                 &format!("create zk --replicas {size} -q"),
             ),
+            Start::Earlier => {
+                let serves = of(Start::Serves);
+                let mut intent = one(&serves.store, "configmaps", "zk").unwrap().clone();
+                remove_safeguards(&mut intent);
+                let mut world = of(Start::Nothing);
+                world.prepare(|store| store.put("configmaps", "default", intent));
+                after(&world, "create zk -q")
+            }
             Start::WithUser => after(&of(Start::Serves), "user create zk app --path /app"),
             Start::Rotating => after(&of(Start::WithUser), "user passwd zk app"),
             Start::Kept => after(&of(Start::Serves), "delete zk --yes -q"),
