@@ -1,7 +1,7 @@
 //! The purge of snapshots and logs by age and space, and the limits that follow the volume.
 
-use std::process::Command;
 use std::fs::File;
+use std::process::Command;
 use std::time::Duration;
 use std::time::SystemTime;
 
@@ -83,10 +83,19 @@ fn three_whole_snapshots_stay_whatever_their_age() {
 
 #[test]
 fn a_compressed_snapshot_counts_only_if_it_is_whole() {
-    let disk = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/wire/3.9.5/disk-snappy.tgz");
+    let disk = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/tests/wire/3.9.5/disk-snappy.tgz"
+    );
     let mut tar = Command::new("tar");
-    let snappy = tar.args(["-xOzf", disk, "version-2/snapshot.10000000f.snappy"]).output().unwrap();
-    for (extension, bytes) in [("snappy", snappy.stdout), ("gz", std::fs::read(disk).unwrap())] {
+    let snappy = tar
+        .args(["-xOzf", disk, "version-2/snapshot.10000000f.snappy"])
+        .output()
+        .unwrap();
+    for (extension, bytes) in [
+        ("snappy", snappy.stdout),
+        ("gz", std::fs::read(disk).unwrap()),
+    ] {
         for (missing, expected) in [(0, &[8, 12][..]), (20, &[4, 8, 12])] {
             let pod = with_history(&[95, 94, 93]);
             let path = pod.path(&format!("version-2/snapshot.100000010.{extension}"));

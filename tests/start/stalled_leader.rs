@@ -13,7 +13,11 @@ fn watched(mode: &'static str, proposals: i32, commits: i32) -> (Pod, Stub) {
         Some(match word {
             b"conf" => "tickTime=100\nsyncLimit=2\n",
             b"srvr" => format!("Zxid: {:#x}\nMode: {mode}\n", queries * commits).leak(),
-            _ => format!("zk_proposal_count\t{:E}\n", 16_809_112 + queries * proposals).leak(),
+            _ => format!(
+                "zk_proposal_count\t{:E}\n",
+                16_809_112 + queries * proposals
+            )
+            .leak(),
         })
     });
     let mut pod = Pod::new();

@@ -349,8 +349,13 @@ async fn the_defaults_of_another_plugin_version_are_kept() {
             it["defaults"][key] = before[key].clone();
         }
     });
+    // The configuration follows the heap, and the new ConfigMap lacks only the marks for Argo CD.
+    world.api.reset();
     apply(&world, "", "--yes").await.succeeded();
-    assert_eq!(intent(&world), before);
+    assert_eq!(
+        world.api.applied_changes(),
+        "patch configmaps/zk-config-HASH fieldManager=kubectl-zk\n"
+    );
     assert_writes_nothing(&world, "").await;
     apply(&world, "memory: 1Gi", "--yes").await.succeeded();
     assert_eq!(intent(&world)["image"], before["image"]);
