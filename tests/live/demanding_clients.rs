@@ -96,8 +96,6 @@ fn check_warns_of_what_exceeds_the_heap_and_the_cure_works_in_the_outage() {
     await_until("check warns of the session", || {
         says(&checks(&zk, ["large-session"])[0], "430 ephemeral znodes")
     });
-    let [heap] = checks(&zk, ["filling-heap"]);
-    assert_eq!(heap["result"], "ok", "{heap}");
     session.kill();
     await_until("its znodes are gone", || {
         namespace
@@ -119,6 +117,8 @@ fn check_warns_of_what_exceeds_the_heap_and_the_cure_works_in_the_outage() {
     });
     run_hint(&cure);
     zk.await_healthy();
+    let [heap] = checks(&zk, ["filling-heap"]);
+    assert_eq!(heap["result"], "ok", "{heap}");
     run(demand(&zk, "large", 400), None).ok();
     assert!(says(
         &checks(&zk, ["filling-heap"])[0],

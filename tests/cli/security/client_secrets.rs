@@ -51,7 +51,7 @@ async fn an_expired_one_is_reported_with_the_command_that_renews_it() {
         );
     }
     world.zk(verify).await.failed();
-    world.zk(RENEW).await.succeeded();
+    world.zk(&format!("{RENEW} --days 365")).await.succeeded();
     assert_eq!(findings(&world, "status zk").await, [""; 0]);
     says(
         &world,

@@ -24,7 +24,7 @@ async fn objects_that_somebody_relabelled() {
     degraded · leader 2 · 3 of 3 voters in sync · survives 1 more failure
     cause: warning: the label app.kubernetes.io/instance of 15 of its objects was set to app: what selects by labels does not find them
     next: restore the labels
-      kubectl label --overwrite statefulset/zk-server-1 statefulset/zk-server-2 statefulset/zk-server-3 service/zk-client service/zk-election-1 service/zk-election-2 service/zk-election-3 service/zk-peer-1 service/zk-peer-2 service/zk-peer-3 configmap/zk configmap/zk-addresses configmap/zk-config-45cd659d1a configmap/zk-founded poddisruptionbudget/zk networkpolicy/zk app.kubernetes.io/instance=zk -n default
+      kubectl label --overwrite statefulset/zk-server-1 statefulset/zk-server-2 statefulset/zk-server-3 service/zk-client service/zk-election-1 service/zk-election-2 service/zk-election-3 service/zk-peer-1 service/zk-peer-2 service/zk-peer-3 configmap/zk configmap/zk-addresses configmap/zk-config-fc75b72859 configmap/zk-founded poddisruptionbudget/zk networkpolicy/zk app.kubernetes.io/instance=zk -n default
 
     SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE
     1        follower   serving   zk-server-1-0   node-1   0     1         3.7ms     3d1h
@@ -41,7 +41,7 @@ async fn objects_that_somebody_relabelled() {
     "#);
     insta::assert_snapshot!(world.zk("delete zk --yes").await.failed().stderr, @"
     error: cannot delete ensemble zk: StatefulSet zk-server-1 exists, but is labelled app.kubernetes.io/instance=app: someone relabelled its objects
-    hint: to restore the labels: kubectl label --overwrite statefulset/zk-server-1 statefulset/zk-server-2 statefulset/zk-server-3 service/zk-client service/zk-election-1 service/zk-election-2 service/zk-election-3 service/zk-peer-1 service/zk-peer-2 service/zk-peer-3 configmap/zk configmap/zk-addresses configmap/zk-config-45cd659d1a configmap/zk-founded poddisruptionbudget/zk networkpolicy/zk app.kubernetes.io/instance=zk -n default
+    hint: to restore the labels: kubectl label --overwrite statefulset/zk-server-1 statefulset/zk-server-2 statefulset/zk-server-3 service/zk-client service/zk-election-1 service/zk-election-2 service/zk-election-3 service/zk-peer-1 service/zk-peer-2 service/zk-peer-3 configmap/zk configmap/zk-addresses configmap/zk-config-fc75b72859 configmap/zk-founded poddisruptionbudget/zk networkpolicy/zk app.kubernetes.io/instance=zk -n default
     ");
 }
 

@@ -211,7 +211,7 @@ fn the_recipe_recovers_a_lost_namespace() {
     user.run(&back_up).ok();
 
     user.run("lose_namespace").ok();
-    let (create_secret, recover) = recover.split_once('\n').unwrap();
+    let (create_secret, recover) = recover.trim().split_once('\n').unwrap();
     user.run(create_secret).ok();
     let upgrade = install.lines().last().unwrap();
     for (value, text) in [("true", "--from s3://"), ("false", "--from FILE")] {
