@@ -67,7 +67,7 @@ impl Dial for ModelDialer {
             match port {
                 // The model has no AdminServer.
                 8080 => Box::new(ClosedPort),
-                2888 if there && self.world.lock().platform.is_some() => self.observer_port(pod),
+                2888 if there => self.observer_port(pod),
                 _ => Box::new(self.wire(pod)),
             }
         };
