@@ -113,7 +113,9 @@ fn refusal(
         Store::Bucket(folder) => (format!("{folder}{file}"), "to restore it".to_owned()),
         Store::Claim(claim) => (
             file.to_owned(),
-            format!("to restore it, download it from claim {claim}, and then run"),
+            format!(
+                "to restore it, download it from the PersistentVolumeClaim {claim} as docs/reference/backup.md describes, and run"
+            ),
         ),
     };
     let is_encrypted = std::path::Path::new(file)
@@ -131,5 +133,6 @@ fn refusal(
         format!("cannot create ensemble {name}: it has no data, but {place} has its backup {file}");
     Error::new(Kind::Refused, text)
         .hint(context.in_namespace(&restore))
+        .hint("then apply the file again, which restores its settings and the schedule")
         .hint(format!("to start afresh with an empty ensemble, {afresh}"))
 }
