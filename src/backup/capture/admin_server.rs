@@ -175,6 +175,9 @@ pub(super) fn fallback_error(
         Kind::Cluster,
         format!("cannot copy the data of server {id}: {cause}"),
     );
+    let is_late = matches!(first, ReceiveError::Unreachable(Unreachable::TimedOut));
+    let again = is_late.then_some("the server may only be busy: run the same command again");
+    let error = again.into_iter().fold(error, Error::hint);
     let error = match &second {
         // The container runtime reports a closed port with several lines of internal detail.
         AdminSnapshotError::Admin(AdminError::Broken(why))

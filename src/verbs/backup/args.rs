@@ -144,7 +144,13 @@ pub(super) struct ScheduleArgs {
     #[arg(long, value_name = "KEY=VALUE", requires = "at", value_parser = backup_schedule::account_annotation)]
     pub(super) service_account_annotation: Vec<(String, String)>,
     /// Reset a flag of the schedule to its default (can be repeated)
-    #[arg(long, value_enum, value_name = "FLAG", requires = "at")]
+    #[arg(
+        long,
+        value_enum,
+        value_name = "FLAG",
+        requires = "at",
+        help_heading = "Backup job options"
+    )]
     pub(super) unset: Vec<ScheduleSetting>,
     /// Only show which backups would be written and deleted. With --schedule, print its objects,
     /// which server has the API server check first
