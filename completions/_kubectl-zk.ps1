@@ -2159,6 +2159,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--save-to', '--save-to', [CompletionResultType]::ParameterName, 'Directory for a copy of the data, taken before it is replaced')
             [CompletionResult]::new('--path', '--path', [CompletionResultType]::ParameterName, 'Restore only this znode and its descendants, to an existing ensemble; / for all znodes')
             [CompletionResult]::new('--to', '--to', [CompletionResultType]::ParameterName, 'Restore the znode of --path to this path instead')
+            [CompletionResult]::new('--transactions', '--transactions', [CompletionResultType]::ParameterName, 'Undo these transactions at and below --path, as `znode history` prints them. Without --from, the earlier znodes come from the servers'' files; requires the permissions of znode.history')
+            [CompletionResult]::new('--except-session', '--except-session', [CompletionResultType]::ParameterName, 'Do not undo the transactions of this session (can be repeated)')
             [CompletionResult]::new('--replicas', '--replicas', [CompletionResultType]::ParameterName, 'Number of voting servers [default: from the backup]')
             [CompletionResult]::new('--image', '--image', [CompletionResultType]::ParameterName, 'Container image [default: from the backup]')
             [CompletionResult]::new('--storage', '--storage', [CompletionResultType]::ParameterName, 'Size of each server''s disk [default: from the backup]')

@@ -5137,7 +5137,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__restore)
-            opts="-o -h -n -s -v -q -y --from --s3-endpoint --decrypt-with --allow-inexact --confirm --save-to --no-backup --undo --discard --path --to --replace --overwrite --secrets-only --default-settings --replicas --image --storage --storage-class --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --from --s3-endpoint --decrypt-with --allow-inexact --confirm --save-to --no-backup --undo --discard --path --to --replace --overwrite --transactions --except-session --secrets-only --default-settings --replicas --image --storage --storage-class --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -5182,6 +5182,14 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --to)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --transactions)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --except-session)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;

@@ -1714,6 +1714,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l confir
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l save-to -d 'Directory for a copy of the data, taken before it is replaced' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l path -d 'Restore only this znode and its descendants, to an existing ensemble; / for all znodes' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l to -d 'Restore the znode of --path to this path instead' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l transactions -d 'Undo these transactions at and below --path, as `znode history` prints them. Without --from, the earlier znodes come from the servers\' files; requires the permissions of znode.history' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l except-session -d 'Do not undo the transactions of this session (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l replicas -d 'Number of voting servers [default: from the backup]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l image -d 'Container image [default: from the backup]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l storage -d 'Size of each server\'s disk [default: from the backup]' -r

@@ -55,7 +55,10 @@ const TOPICS: [(&str, &str); 12] = [
         "Backup job options",
         "s3-secret ephemeral-storage service-account-annotation",
     ),
-    ("Subtree options", "to overwrite"),
+    (
+        "Subtree options",
+        "to overwrite transactions except-session",
+    ),
     ("Output options", "output no-headers sort-by with-identity"),
     ("Other options", ""),
 ];

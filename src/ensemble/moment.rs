@@ -47,6 +47,19 @@ impl fmt::Display for Moment {
     }
 }
 
+/// The transactions from `first` to `last`, both included.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct TransactionRange {
+    pub(crate) first: i64,
+    pub(crate) last: i64,
+}
+
+impl fmt::Display for TransactionRange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:#x}-{:#x}", self.first, self.last)
+    }
+}
+
 /// A moment in both of its forms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct LogPosition {

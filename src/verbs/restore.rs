@@ -22,7 +22,9 @@ use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::intent::variable_defaults::OmittedSecurity;
+use crate::ensemble::moment::TransactionRange;
 use crate::ensemble::suggestion::command;
+use crate::ensemble::zxid::parse_hex;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -80,7 +82,8 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// permissions of create, update and delete.
 ///
 /// With --path, restores that znode and its descendants into a running ensemble. Existing znodes
-/// are unchanged unless --overwrite is given.
+/// keep their data unless --overwrite is given. With --transactions, undoes an incident that `znode
+/// history` has found, and leaves the znodes that were written later.
 #[derive(Args, Debug)]
 #[command(about = "Restore a backup", long_about)]
 pub(crate) struct RestoreArgs {
@@ -88,7 +91,7 @@ pub(crate) struct RestoreArgs {
     #[arg(value_parser = value_parsers::ensemble)]
     pub(crate) name: EnsembleName,
     /// A backup, also as s3://BUCKET/KEY; a server's data directory; an archive of either; or a snapshot; - for standard input
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, required_unless_present_any = ["undo", "discard"])]
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, required_unless_present_any = ["undo", "discard", "path"])]
     from: Option<PathBuf>,
     #[command(flatten)]
     reading: BackupReadFlags,
@@ -114,6 +117,13 @@ pub(crate) struct RestoreArgs {
     /// Also overwrite the data of existing znodes
     #[arg(long, visible_alias = "replace", requires = "path")]
     overwrite: bool,
+    /// Undo these transactions at and below --path, as `znode history` prints them. Without --from, the
+    /// earlier znodes come from the servers' files; requires the permissions of znode.history
+    #[arg(long, value_name = "FIRST-LAST", requires = "path", conflicts_with_all = ["to", "overwrite"], value_parser = transaction_range)]
+    transactions: Option<TransactionRange>,
+    /// Do not undo the transactions of this session (can be repeated)
+    #[arg(long, value_name = "SESSION", requires = "transactions", value_parser = session_id)]
+    except_session: Vec<i64>,
     /// Create only the ensemble's missing Secrets, and keep its data; requires the permissions of
     /// tls
     #[arg(long, conflicts_with_all = ["undo", "discard", "path", "to", "overwrite", "confirm", "no_backup", "save_to", "default_settings", "replicas", "image", "storage", "storage_class"])]
@@ -175,24 +185,31 @@ async fn restore(
             .await
             .map(Some);
     }
-    let Some(from) = &args.from else {
-        return Box::pin(in_place.undo()).await.map(Some);
+    let from = match &args.from {
+        Some(from) => {
+            let source = BackupSource::new(context.ui, from, &args.reading.endpoint).await?;
+            Some(source.with_keys(&args.reading.keys)?)
+        }
+        None => None,
     };
-    let from = BackupSource::new(context.ui, from, &args.reading.endpoint)
-        .await?
-        .with_keys(&args.reading.keys)?;
     if let Some(path) = &args.path {
         let options = SubtreeOptions {
             name: args.name.clone(),
             to: args.to.clone(),
             overwrite: args.overwrite,
+            undo: args
+                .transactions
+                .map(|it| (it, args.except_session.clone())),
             allow_inexact: args.reading.allow_inexact,
             timeout: args.timeout,
         };
-        return Box::pin(subtree::run(context, &options, &from, path, report))
+        return Box::pin(subtree::run(context, &options, from.as_ref(), path, report))
             .await
             .map(Some);
     }
+    let Some(from) = from else {
+        return Box::pin(in_place.undo()).await.map(Some);
+    };
     let allow_inexact = args.reading.allow_inexact || args.secrets_only;
     let prepared = PreparedSnapshot::new(context, &args.name, &from, allow_inexact).await?;
     let secrets = SecretRestore {
@@ -317,4 +334,22 @@ fn apply_flags(args: &RestoreArgs, mut ensemble: Ensemble) -> Ensemble {
     };
     ensemble.replicas = args.replicas.unwrap_or(ensemble.replicas);
     ensemble.with_single_bootstrap_server()
+}
+
+fn hexadecimal(text: &str) -> Option<u64> {
+    parse_hex(text.trim().to_ascii_lowercase().strip_prefix("0x")?)
+}
+
+fn session_id(text: &str) -> Result<i64, &'static str> {
+    hexadecimal(text)
+        .map(u64::cast_signed)
+        .ok_or("expected a session id such as 0x100000c59ab0000")
+}
+
+fn transaction_range(text: &str) -> Result<TransactionRange, &'static str> {
+    let (first, last) = text.split_once('-').unwrap_or((text, text));
+    match [first, last].map(|it| i64::try_from(hexadecimal(it)?).ok()) {
+        [Some(first), Some(last)] if first <= last => Ok(TransactionRange { first, last }),
+        _ => Err("expected the first and the last transaction, such as 0x100000004-0x10000002a"),
+    }
 }

@@ -141,6 +141,7 @@ fn heap_growth(writes: &[Write<'_>]) -> u64 {
     let added = writes.iter().map(|(op, _)| match op {
         Op::Create(_) => op.size() as u64 + ZNODE_OVERHEAD,
         Op::SetData(znode, _) => znode.size() as u64,
+        Op::RaiseVersion(..) => op.size() as u64,
         Op::AdvanceCounter(..) => 0,
     });
     added

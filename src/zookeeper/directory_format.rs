@@ -302,6 +302,7 @@ pub(crate) fn to_znodes(entries: Vec<LocalEntry>) -> Result<Vec<DesiredZnode>, (
             data,
             acl,
             children: own.counter.unwrap_or(0),
+            ..DesiredZnode::default()
         });
     }
     Ok(znodes)

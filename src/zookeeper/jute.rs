@@ -91,7 +91,7 @@ impl Encoder {
     }
 
     /// Appends bytes that are already encoded.
-    pub(crate) fn raw(&mut self, bytes: &[u8]) -> &mut Self {
+    pub fn raw(&mut self, bytes: &[u8]) -> &mut Self {
         self.bytes.extend_from_slice(bytes);
         self
     }

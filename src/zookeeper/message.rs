@@ -137,6 +137,38 @@ pub(crate) enum ZnodeKind {
     },
 }
 
+impl ZnodeKind {
+    /// Returns the name, the opcode and the body of the request that creates such a znode.
+    pub(crate) fn creation(
+        self,
+        path: &str,
+        data: Option<&[u8]>,
+        acl: &[Acl],
+    ) -> ((&'static str, i32), Encoder) {
+        // `org.apache.zookeeper.CreateMode.toFlag`.
+        let (operation, flags) = match self {
+            Self::Persistent { sequential } => (("create", 1), 2 * i32::from(sequential)),
+            Self::Container => (("createContainer", 19), 4),
+            Self::Ttl { sequential, .. } => (("createTTL", 21), 5 + i32::from(sequential)),
+        };
+        let mut body = Encoder::default();
+        body.ustring(Some(path))
+            .buffer(data)
+            .vector(acl, Acl::encode)
+            .int(flags);
+        if let Self::Ttl { milliseconds, .. } = self {
+            body.long(milliseconds);
+        }
+        (operation, body)
+    }
+}
+
+impl Default for ZnodeKind {
+    fn default() -> Self {
+        Self::Persistent { sequential: false }
+    }
+}
+
 /// A request that replaces the member list. An incremental one would need a client address in each line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reconfig {

@@ -196,7 +196,7 @@ fn a_part_comes_back(namespace: &Namespace) {
     };
     let (was, from) = part("zk2");
     let restore = ["restore", "other", "--from", &from, "--path", "/writer"];
-    let whole = "unchanged (including parents): 0";
+    let whole = "overwritten: 0, unchanged: 0";
     namespace.zk(&restore).exits_with(0).stderr_contains(whole);
     let _data = DataCheck;
     assert!(200 < was.len());

@@ -61,6 +61,16 @@ pub(crate) enum RestoreStep {
         /// The number of znodes.
         znodes: usize,
     },
+    /// Give existing znodes their earlier ACLs.
+    RestoreAcls {
+        /// The number of znodes.
+        znodes: usize,
+    },
+    /// Raise data versions to their values in the backup.
+    RaiseVersions {
+        /// The number of writes.
+        writes: u64,
+    },
     /// Advance the counters for sequential znodes to their values in the backup.
     AdvanceCounters {
         /// The number of sequence numbers that are skipped.
@@ -98,6 +108,12 @@ impl fmt::Display for RestoreStep {
             Self::CreateZnodes { znodes } => write!(f, "create {}", count(*znodes, "znode")),
             Self::OverwriteZnodes { znodes } => {
                 write!(f, "overwrite the data of {}", count(*znodes, "znode"))
+            }
+            Self::RestoreAcls { znodes } => {
+                write!(f, "restore the ACLs of {}", count(*znodes, "znode"))
+            }
+            Self::RaiseVersions { writes } => {
+                write!(f, "raise data versions with {}", count(*writes, "write"))
             }
             Self::AdvanceCounters { skipped } => {
                 write!(f, "advance the counters for sequential znodes by {skipped}")

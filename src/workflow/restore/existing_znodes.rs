@@ -34,20 +34,14 @@ struct Desired<'a> {
     ui: &'a Ui,
     by_path: HashMap<&'a str, (usize, &'a DesiredZnode)>,
     parents: HashSet<&'a str>,
-    with_data: bool,
-}
-
-impl Desired<'_> {
-    fn compares(&self, znode: &DesiredZnode) -> bool {
-        self.with_data && !znode.is_ancestor
-    }
+    with_acl: bool,
 }
 
 impl Selection for Desired<'_> {
     fn inspects(&self, znode: &WalkedZnode) -> bool {
         let path = znode.path.prefix();
         self.by_path.get(path).is_some_and(|(_, it)| {
-            znode.depth == 0 || 0 < it.children || self.compares(it) || self.parents.contains(path)
+            znode.depth == 0 || 0 < it.children || !it.is_ancestor || self.parents.contains(path)
         })
     }
 
@@ -56,23 +50,27 @@ impl Selection for Desired<'_> {
         if self.parents.contains(path) {
             announce_huge_list(self.ui, &znode.path, stat);
         }
+        let is_compared = self
+            .by_path
+            .get(path)
+            .is_some_and(|(_, it)| !it.is_ancestor);
         Reads {
             children: self.parents.contains(path),
-            data: self
-                .by_path
-                .get(path)
-                .is_some_and(|(_, it)| self.compares(it)),
-            acl: false,
+            data: is_compared,
+            acl: is_compared && self.with_acl,
         }
     }
 }
 
-/// `with_data` also compares the data.
+/// Receives each existing znode with its ACL, and the index of the desired one.
+pub(crate) type Inspector<'a> = &'a mut dyn FnMut(usize, &WalkedZnode);
+
+/// With an inspector, a znode that may not be read ends the scan only if its children are needed.
 pub(crate) async fn scan(
     ui: &Ui,
     session: &mut ServerSession,
     wanted: &[DesiredZnode],
-    with_data: bool,
+    mut inspect: Option<Inspector<'_>>,
 ) -> Result<ExistingZnodes, SessionError> {
     session.sync("/").await?;
     let desired = Desired {
@@ -83,7 +81,7 @@ pub(crate) async fn scan(
             .map(|it| (it.1.path.as_str(), it))
             .collect(),
         parents: wanted.iter().filter_map(|it| parent(&it.path)).collect(),
-        with_data,
+        with_acl: inspect.is_some(),
     };
     let roots = wanted
         .iter()
@@ -99,13 +97,16 @@ pub(crate) async fn scan(
         let Some(&(index, goal)) = desired.by_path.get(znode.path.prefix()) else {
             continue;
         };
-        if znode.is_refused {
+        if let Some(inspect) = &mut inspect {
+            inspect(index, &znode);
+        }
+        if znode.is_refused && (inspect.is_none() || desired.parents.contains(&*goal.path)) {
             existing.refused = Some(znode.path);
             break;
         }
         let stat = znode.stat.unwrap_or_default();
         existing.states[index] =
-            if desired.compares(goal) && znode.data.map(ZnodeData::Memory) != goal.data {
+            if !goal.is_ancestor && znode.data.map(ZnodeData::Memory) != goal.data {
                 if stat.session().is_some() {
                     existing.ephemeral.get_or_insert(znode.path);
                 }

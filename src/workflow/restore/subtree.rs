@@ -4,7 +4,9 @@ use std::time::Duration;
 
 use crate::backup::input_source::BackupSource;
 use crate::backup::manifest::Manifest;
+use crate::backup::read_error::ReadError;
 use crate::backup::reader;
+use crate::backup::reader::Dataset;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::LoginPolicy;
 use crate::engine::Context;
@@ -15,37 +17,48 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::formatting;
+use crate::ensemble::moment::TransactionRange;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::suggestion::command;
+use crate::ensemble::znode_path::ZnodePath;
 use crate::ensemble::znode_path::is_below;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::health::danger::Severity;
-use crate::plan::restore::step::RestoreStep;
 use crate::poll;
 use crate::workflow::restore::batched_writes;
 use crate::workflow::restore::batched_writes::BatchError;
 use crate::workflow::restore::batched_writes::MAX_BATCH_BYTES;
 use crate::workflow::restore::existing_znodes;
-use crate::workflow::restore::existing_znodes::ExistingZnodes;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
+use crate::workflow::restore::logged_changes;
 use crate::workflow::restore::origin;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::subtree_access::SubtreeAccess;
 use crate::workflow::restore::subtree_access::require_no_conflict;
+use crate::workflow::restore::subtree_report::SubtreeReport;
 use crate::workflow::write_limits;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::Request;
+use crate::zookeeper::message::ZnodeKind;
+use crate::zookeeper::message::reply;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
+use crate::zookeeper::snapshot::data_versions;
+use crate::zookeeper::snapshot::subtree_comparison::Difference;
+use crate::zookeeper::snapshot::subtree_comparison::Policy;
+use crate::zookeeper::snapshot::subtree_comparison::Verdict;
 use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
 use crate::zookeeper::snapshot::subtree_requests::Op;
 use crate::zookeeper::snapshot::subtree_requests::SubtreeSelector;
 use crate::zookeeper::snapshot::subtree_requests::ZnodeState;
 use crate::zookeeper::snapshot::subtree_requests::plan_ops;
+use crate::zookeeper::snapshot::undo::Undo;
 use crate::zookeeper::snapshot::znode::parent;
+use crate::zookeeper::walk::WalkedZnode;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -61,79 +74,86 @@ pub(crate) struct SubtreeOptions {
     /// The destination path, if it differs from the path in the backup.
     pub(crate) to: Option<Chroot>,
     pub(crate) overwrite: bool,
+    /// The transactions to undo, and the sessions whose changes in them stay.
+    pub(crate) undo: Option<(TransactionRange, Vec<i64>)>,
     pub(crate) allow_inexact: bool,
     pub(crate) timeout: Duration,
+}
+
+/// The znodes to restore, mapped to their destination paths.
+struct Selection {
+    wanted: Vec<DesiredZnode>,
+    manifest: Option<Manifest>,
+    undo: Option<Undo>,
 }
 
 pub(crate) async fn run(
     context: &Context<'_>,
     options: &SubtreeOptions,
-    backup: &BackupSource,
+    backup: Option<&BackupSource>,
     from: &Chroot,
     report: &StepReport,
 ) -> Result<Exit, Error> {
-    let to = options.to.as_ref().unwrap_or(from);
-    let (mut wanted, manifest) = read_desired_znodes(context, options, backup, [from, to])?;
-    if let Some(manifest) = &manifest {
-        Box::pin(origin::print(context, &options.name, manifest)).await;
-    }
+    let paths = [from, options.to.as_ref().unwrap_or(from)];
+    let Selection {
+        mut wanted,
+        manifest,
+        undo,
+    } = Box::pin(select(context, options, backup, paths)).await?;
+    let policy = match &undo {
+        Some(undo) => Policy::Undo(undo),
+        None if options.overwrite => Policy::OverwriteData,
+        None => Policy::Keep,
+    };
     require_no_conflict(context, &options.name, REFUSED).await?;
     let (mut session, seen) = open(context, options).await?;
-    let ExistingZnodes {
-        states: existing,
-        ephemeral,
-        refused,
-    } = existing_znodes::scan(context.ui, &mut session, &wanted, options.overwrite)
-        .await
-        .map_err(scan_error)?;
-    if refused.is_some() {
-        return Err(scan_error(Code::NoAuth.into()));
-    }
-    require_parent(context, options, &mut session, &wanted[0], existing[0]).await?;
-    let source = |path: &str| source_path(path, [from, to]);
+    let found = compare(context, options, &mut session, &wanted, policy).await?;
+    let (verdicts, absent) = policy.complete(&mut wanted, found);
+    let source = |path: &str| source_path(path, paths);
     let repair = SubtreeAccess::repair(
         context,
         &seen,
         manifest.as_ref(),
         &mut wanted,
-        &existing,
+        &verdicts,
         source,
     );
     let access = Box::pin(repair).await?;
-    let ops = skip_large_sequence_gaps(context, plan_ops(&wanted, &existing));
+    let states = Vec::from_iter(verdicts.iter().map(|it| it.state));
+    let mut ops = skip_large_sequence_gaps(context, plan_ops(&wanted, &states));
+    let versions = wanted
+        .iter()
+        .zip(&verdicts)
+        .filter_map(|(znode, it)| Some((znode, it.version?)));
+    let behind = data_versions::raise(
+        &mut ops,
+        versions.filter(|(znode, it)| *it < znode.version).collect(),
+    );
     write_limits::require_room(context, &options.name, &mut session, &ops).await?;
     // The session would expire while the user considers the prompt.
     let _ = session.close().await;
-    if let Some(path) = ephemeral {
+    let outcome = SubtreeReport::new(&wanted, &verdicts, &absent);
+    if let Some(path) = outcome
+        .first(Difference::Ephemeral)
+        .filter(|_| options.overwrite)
+    {
         let text = format!(
             "nothing was restored: znode {path} is now ephemeral, so the restored data would not persist"
         );
         return Err(Error::new(Kind::Refused, text).hint("stop that client first, or use --to"));
     }
-    let others = count(&existing, |it| matches!(it, ZnodeState::Differs(..)));
-    require_max_buffer(context, options, &ops).await?;
-    let created = count(&existing, |it| *it == ZnodeState::Missing);
-    let skipped: u64 = ops
-        .iter()
-        .filter(|it| matches!(it, Op::AdvanceCounter(..)))
-        .map(|it| u64::from(it.times()))
-        .sum();
-    let steps = [
-        (0 < created).then_some(RestoreStep::CreateZnodes { znodes: created }),
-        (0 < others).then_some(RestoreStep::OverwriteZnodes { znodes: others }),
-        (0 < skipped).then_some(RestoreStep::AdvanceCounters { skipped }),
-    ]
-    .into_iter()
-    .flatten();
+    require_settings(context, options, &ops).await?;
+    outcome.print_differences(context.ui, undo.as_ref(), &behind);
     if report.is_dry_run() {
-        report.record(steps);
+        report.record(outcome.steps(&ops));
         return Ok(Exit::Success);
     }
-    confirm_overwrite(context, options, others)?;
+    confirm_overwrite(context, options, &outcome)?;
     let work = async {
         require_no_conflict(context, &options.name, REFUSED).await?;
         access.require_current(&options.name).await?;
         let (mut session, seen) = open(context, options).await?;
+        write_acls(&mut session, &wanted, &verdicts).await?;
         batched_writes::apply(context.ui, &mut session, &ops)
             .await?
             .map_err(write_error)?;
@@ -149,16 +169,164 @@ pub(crate) async fn run(
     };
     let late = |_| Error::new(Kind::Deadline, "could not restore all znodes in time");
     done.map_err(late).map_err(with_rerun_hint)??;
-    report.record(steps);
-
-    let is_root = usize::from(wanted[0].path.is_empty());
-    let rest = existing.len() - created - others - is_root;
-    context.ui.status(&format!(
-        "ensemble/{}: znodes created: {created}, overwritten: {others}, unchanged \
-         (including parents): {rest}",
-        options.name
-    ));
+    report.record(outcome.steps(&ops));
+    context
+        .ui
+        .status(&format!("ensemble/{}: {}", options.name, outcome.summary()));
     Ok(Exit::Success)
+}
+
+/// Without a backup, the earlier znodes come from the servers' files.
+async fn select(
+    context: &Context<'_>,
+    options: &SubtreeOptions,
+    backup: Option<&BackupSource>,
+    paths: [&Chroot; 2],
+) -> Result<Selection, Error> {
+    let (ui, name) = (context.ui, &options.name);
+    let [from, to] = paths.map(|it| it.path().unwrap_or_default());
+    if from != to && format!("{to}/").starts_with("/zookeeper/") {
+        let text = format!("{to} is ZooKeeper's own: nothing is restored there");
+        return Err(Error::new(Kind::Refused, text));
+    }
+    let node = ZnodePath::from_server(from);
+    let history = command!("kubectl zk znode history {} {}", name, node)
+        .purpose("to undo a recent change from the servers' logs");
+    let history = context.in_namespace(&history);
+    let ops = match &options.undo {
+        Some((range, _)) => Box::pin(logged_changes::read(context, name, from, *range)).await?,
+        None => Vec::new(),
+    };
+    let (mut picker, mut profiler) = (SubtreeSelector::new(from, to), Profiler::default());
+    let visit = |part| {
+        profiler.add(&part);
+        picker.part(part);
+    };
+    let summary = match (backup, &options.undo) {
+        (Some(backup), _) => reader::scan(ui, backup, visit)?,
+        (None, Some((range, _))) => {
+            let tree = Box::pin(logged_changes::tree_before(
+                context,
+                name,
+                *range,
+                options.timeout,
+            ))
+            .await?;
+            let unreadable = |why: ReadError| {
+                why.explain("cannot read the earlier tree".to_owned(), "".as_ref())
+            };
+            Dataset::of_backup(ui, tree)
+                .scan(visit)
+                .map_err(unreadable)?
+        }
+        (None, None) => {
+            return Err(
+                Error::new(Kind::Usage, "--path needs a backup, which --from names").hint(history),
+            );
+        }
+    };
+    summary.require_restorable(ui, options.allow_inexact)?;
+    let undo = options
+        .undo
+        .as_ref()
+        .map(|(_, spared)| Undo::select(&mut picker.nodes, ops, spared));
+    if picker.nodes.iter().all(|node| node.is_ancestor) {
+        let below = if from.is_empty() { "below " } else { "" };
+        let text = match (backup, &options.undo) {
+            (Some(backup), None) => {
+                format!("{} has no znode {below}{node} to restore", backup.name())
+            }
+            _ => format!(
+                "these transactions deleted or changed no znode at or below {node} that can be restored"
+            ),
+        };
+        return Err(Error::new(Kind::NotFound, text)
+            .hint("ephemeral znodes and ZooKeeper's own znodes are never restored")
+            .hint(history));
+    }
+    if 0 < picker.ephemerals && undo.is_none() {
+        ui.status(&format!("ephemeral znodes skipped: {}", picker.ephemerals));
+    }
+    if from.is_empty() && picker.has_quotas && undo.is_none() {
+        ui.warning("the quotas below /zookeeper/quota are not restored with --path");
+    }
+    for application in profiler.finish().applications {
+        let root = application.path().trim_end_matches('/');
+        if let Some(text) = application
+            .partial_restore_warning()
+            .filter(|_| is_below(to, root) || is_below(root, to))
+        {
+            ui.warning(&text);
+        }
+    }
+    if let Some(manifest) = summary.manifest.as_ref().filter(|_| backup.is_some()) {
+        Box::pin(origin::print(context, name, manifest)).await;
+    }
+    Ok(Selection {
+        wanted: picker.nodes,
+        manifest: summary.manifest,
+        undo,
+    })
+}
+
+/// Returns the verdict of each znode that exists.
+async fn compare(
+    context: &Context<'_>,
+    options: &SubtreeOptions,
+    session: &mut ServerSession,
+    wanted: &[DesiredZnode],
+    policy: Policy<'_>,
+) -> Result<Vec<Option<Verdict>>, Error> {
+    let mut found = vec![None; wanted.len()];
+    let mut judge = |index: usize, znode: &WalkedZnode| {
+        found[index] = Some(policy.judge(&wanted[index], znode))
+    };
+    let existing = existing_znodes::scan(context.ui, session, wanted, Some(&mut judge))
+        .await
+        .map_err(scan_error)?;
+    let has_unreadable = || {
+        found
+            .iter()
+            .flatten()
+            .any(|it| it.difference == Some(Difference::Unreadable))
+    };
+    if existing.refused.is_some() || !matches!(policy, Policy::Keep) && has_unreadable() {
+        return Err(scan_error(Code::NoAuth.into()));
+    }
+    require_parent(context, options, session, &wanted[0], existing.states[0]).await?;
+    Ok(found)
+}
+
+/// A batch cannot hold these requests.
+async fn write_acls(
+    session: &mut ServerSession,
+    wanted: &[DesiredZnode],
+    verdicts: &[Verdict],
+) -> Result<(), Error> {
+    let changed = || {
+        wanted
+            .iter()
+            .zip(verdicts)
+            .filter_map(|(znode, it)| Some((znode, it.acl_version?)))
+    };
+    let requests = changed().map(|(znode, version)| Request::SetAcl {
+        path: znode.name(),
+        acl: &znode.acl,
+        version,
+    });
+    let replies = session.call_all(requests, reply::stat).await;
+    let replies = replies.map_err(|cause| {
+        write_error(BatchError {
+            path: String::new(),
+            is_alone: false,
+            cause,
+        })
+    })?;
+    changed().zip(replies).try_for_each(|((znode, _), reply)| {
+        reply
+            .map(drop)
+            .map_err(|code| rejected_znode_error(znode.name(), code))
+    })
 }
 
 /// Returns the path that a restored znode has in the backup.
@@ -168,80 +336,31 @@ fn source_path(path: &str, paths: [&Chroot; 2]) -> String {
         .map_or_else(|| path.to_owned(), |rest| format!("{from}{rest}"))
 }
 
-fn count(existing: &[ZnodeState], is: impl Fn(&ZnodeState) -> bool) -> usize {
-    existing.iter().filter(|it| is(it)).count()
-}
-
-/// Reads the znodes to restore from the backup, mapped to their destination paths.
-fn read_desired_znodes(
-    context: &Context<'_>,
-    options: &SubtreeOptions,
-    backup: &BackupSource,
-    paths: [&Chroot; 2],
-) -> Result<(Vec<DesiredZnode>, Option<Manifest>), Error> {
-    let [from, to] = paths.map(|it| it.path().unwrap_or_default());
-    if from != to && format!("{to}/").starts_with("/zookeeper/") {
-        let text = format!("{to} is ZooKeeper's own: nothing is restored there");
-        return Err(Error::new(Kind::Refused, text));
-    }
-    let mut picker = SubtreeSelector::new(from, to);
-    let mut profiler = Profiler::default();
-    let summary = reader::scan(context.ui, backup, |part| {
-        profiler.add(&part);
-        picker.part(part);
-    })?;
-    summary.require_restorable(context.ui, options.allow_inexact)?;
-    let name = backup.name();
-    if picker.nodes.iter().all(|node| node.is_ancestor) {
-        let node = if from.is_empty() { "/" } else { from };
-        let has_root = picker.nodes.iter().any(|node| node.path.is_empty());
-        let below = if has_root { "below " } else { "" };
-        let text = format!("{name} has no znode {below}{node} to restore");
-        return Err(Error::new(Kind::NotFound, text)
-            .hint("ephemeral znodes and ZooKeeper's own znodes are never restored"));
-    }
-    if 0 < picker.ephemerals {
-        let count = picker.ephemerals;
-        context
-            .ui
-            .status(&format!("ephemeral znodes skipped: {count}"));
-    }
-    if from.is_empty() && picker.has_quotas {
-        context
-            .ui
-            .warning("the quotas below /zookeeper/quota are not restored with --path");
-    }
-    for application in profiler.finish().applications {
-        let root = application.path().trim_end_matches('/');
-        if let Some(text) = application
-            .partial_restore_warning()
-            .filter(|_| is_below(to, root) || is_below(root, to))
-        {
-            context.ui.warning(&text);
-        }
-    }
-    Ok((picker.nodes, summary.manifest))
-}
-
-/// Refuses before the first write if a request would exceed `jute.maxbuffer`. That is known only for the plugin's own ensembles.
-async fn require_max_buffer(
+/// Refuses before the first write if a request would exceed `jute.maxbuffer`, or needs TTLs. That is known
+/// only for the plugin's own ensembles.
+async fn require_settings(
     context: &Context<'_>,
     options: &SubtreeOptions,
     ops: &[Op<'_>],
 ) -> Result<(), Error> {
-    let Some(largest) = ops
+    let largest = ops
         .iter()
         .max_by_key(|it| it.size())
-        .filter(|it| MAX_BATCH_BYTES < it.size())
-    else {
-        return Ok(());
+        .filter(|it| MAX_BATCH_BYTES < it.size());
+    let has_ttl =
+        |op: &&Op<'_>| matches!(op, Op::Create(it) if matches!(it.kind, ZnodeKind::Ttl { .. }));
+    let data = DataProfile {
+        largest_znode: largest
+            .map(|it| (it.size() as u64, formatting::abridged(it.path())))
+            .unwrap_or_default(),
+        ttl_znodes: ops.iter().filter(has_ttl).count() as u64,
+        ..DataProfile::default()
     };
+    if largest.is_none() && data.ttl_znodes == 0 {
+        return Ok(());
+    }
     let Ok((Intent::Known(ensemble), _)) = context.cluster.intent(&options.name).await else {
         return Ok(());
-    };
-    let data = DataProfile {
-        largest_znode: (largest.size() as u64, formatting::abridged(largest.path())),
-        ..DataProfile::default()
     };
     settings_for_data::require_settings(context, &data, &ensemble, Severity::Unusable)
 }
@@ -296,17 +415,23 @@ async fn require_parent(
 fn confirm_overwrite(
     context: &Context<'_>,
     options: &SubtreeOptions,
-    others: usize,
+    outcome: &SubtreeReport<'_>,
 ) -> Result<(), Error> {
-    if others == 0 {
+    let parts = [
+        ("the data", outcome.overwritten),
+        ("the ACLs", outcome.acls),
+    ];
+    let parts = parts
+        .iter()
+        .filter(|it| 0 < it.1)
+        .map(|(what, number)| format!("{what} of {}", formatting::count(number, "znode")));
+    let what = Vec::from_iter(parts).join(" and ");
+    if what.is_empty() {
         return Ok(());
     }
     let question = format!(
-        "Overwrite the data of {} of ensemble {} in namespace {}, context {}, with older data? ACLs stay.",
-        formatting::count(others, "znode"),
-        options.name,
-        context.cluster.namespace,
-        context.cluster.context
+        "Overwrite {what} of ensemble {} in namespace {}, context {}, with the earlier state?",
+        options.name, context.cluster.namespace, context.cluster.context
     );
     context.confirm(&question, "restored")
 }
@@ -365,6 +490,9 @@ fn rejected_znode_error(path: &str, code: Code) -> Error {
             "the superuser may write it: its password is read with the right to get secrets, and \
              servers learn a new one when they restart",
         ),
+        Code::Unimplemented => {
+            error.hint("TTL znodes need the setting extendedTypesEnabled=true on these servers")
+        }
         Code::InvalidAcl => error.hint(
             "these servers do not know a scheme of its ACL, such as sasl: give them the same \
              logins as the source, and run the same command again",

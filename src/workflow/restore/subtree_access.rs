@@ -13,13 +13,13 @@ use crate::workflow::security::acl_rewrite;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_repair::Evidence;
 use crate::zookeeper::snapshot::acl_usage::AclUsage;
+use crate::zookeeper::snapshot::subtree_comparison::Verdict;
 use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
-use crate::zookeeper::snapshot::subtree_requests::ZnodeState;
 use crate::zookeeper::user_acls::KnownUsers;
 
 pub(super) struct SubtreeAccess<'a> {
     context: &'a Context<'a>,
-    /// The ACLs of the znodes that are created, after their repair.
+    /// The ACLs that are written, after their repair.
     usage: AclUsage,
     /// A path above all of those znodes.
     root: String,
@@ -28,22 +28,24 @@ pub(super) struct SubtreeAccess<'a> {
 }
 
 impl<'a> SubtreeAccess<'a> {
-    /// Repairs the ACLs of the missing znodes, and prints who is affected. `source_path` returns
+    /// Repairs the ACLs that will be written, and prints who is affected. `source_path` returns
     /// the path that a znode has in the backup.
     pub(super) async fn repair(
         context: &'a Context<'a>,
         seen: &Observed,
         manifest: Option<&Manifest>,
         wanted: &mut [DesiredZnode],
-        states: &[ZnodeState],
+        verdicts: &[Verdict],
         source_path: impl Fn(&str) -> String,
     ) -> Result<Self, Error> {
         let root = wanted.first().map(|it| it.path.clone()).unwrap_or_default();
-        let all = wanted.iter_mut().zip(states);
-        let missing = all.filter(|(_, state)| **state == ZnodeState::Missing);
-        let missing: Vec<&mut DesiredZnode> = missing.map(|(it, _)| it).collect();
+        let written = wanted
+            .iter_mut()
+            .zip(verdicts)
+            .filter(|(_, it)| it.writes_acl());
+        let written: Vec<&mut DesiredZnode> = written.map(|(it, _)| it).collect();
         let mut before = AclUsage::default();
-        for znode in &missing {
+        for znode in &written {
             before.add_znode(&source_path(&znode.path), &znode.acl);
         }
         let (mut usage, mut users) = (AclUsage::default(), KnownUsers::default());
@@ -52,7 +54,7 @@ impl<'a> SubtreeAccess<'a> {
             let access = CurrentAccess::of_backup(context, seen, &before, manifest).await?;
             access.print();
             let repair = access.repair();
-            for znode in missing {
+            for znode in written {
                 if let Some(acl) = repair.apply(&znode.acl) {
                     znode.acl = acl.into();
                 }

@@ -221,6 +221,7 @@ async fn read_znodes(
                     subtree_requests::children(&stat)
                 },
                 is_ancestor: false,
+                ..DesiredZnode::default()
             });
         }
         Ok(())
@@ -274,7 +275,7 @@ async fn upload(
     }
     let existing = client
         .request(Action::Read, root, async |it, _| {
-            existing_znodes::scan(context.ui, it, &znodes, true).await
+            existing_znodes::scan(context.ui, it, &znodes, None).await
         })
         .await?;
     if let Some(path) = &existing.refused {

@@ -185,10 +185,9 @@ pub(crate) async fn missing_parents(
         if matches!(client.session().await?.exists(path).await, Ok(None)) {
             missing.push(DesiredZnode {
                 path: path.to_owned(),
-                data: None,
                 acl: acl.into(),
-                children: 0,
                 is_ancestor: true,
+                ..DesiredZnode::default()
             });
         }
     }

@@ -153,7 +153,6 @@ fn desired(path: &ZnodePath, data: Option<&[u8]>, acl: &[Acl]) -> DesiredZnode {
         path: path.prefix().to_owned(),
         data: data.map(|it| ZnodeData::Memory(it.to_vec())),
         acl: acl.into(),
-        children: 0,
-        is_ancestor: false,
+        ..DesiredZnode::default()
     }
 }

@@ -7,8 +7,8 @@ fn znode(path: &str, data: Option<&str>) -> DesiredZnode {
         path: path.to_owned(),
         data: data.map(|it| ZnodeData::Memory(it.into())),
         acl: [Acl::world(Acl::ALL)].into(),
-        children: 0,
         is_ancestor: data.is_none(),
+        ..DesiredZnode::default()
     }
 }
 

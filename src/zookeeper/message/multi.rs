@@ -4,12 +4,15 @@ use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Encoder;
 use crate::zookeeper::jute::Malformed;
 use crate::zookeeper::message::Request;
+use crate::zookeeper::message::ZnodeKind;
 use crate::zookeeper::message::reply;
+use crate::zookeeper::message::stat_and_acl::Acl;
 
 /// The result types (`ZooDefs.OpCode`).
 const CREATED: i32 = 1;
 const DELETED: i32 = 2;
 const DATA_SET: i32 = 5;
+const CREATED_WITH_STAT: i32 = 15;
 const REFUSED: i32 = -1;
 
 /// The requests of a multi operation. Only create, delete and setData are supported.
@@ -24,6 +27,16 @@ impl Batch {
     pub fn add(&mut self, request: &Request<'_>) {
         self.encoder.int(request.operation().1).bool(false).int(-1);
         request.encode(&mut self.encoder);
+        self.count += 1;
+    }
+
+    pub(crate) fn create(&mut self, kind: ZnodeKind, path: &str, data: Option<&[u8]>, acl: &[Acl]) {
+        let ((_, opcode), body) = kind.creation(path, data, acl);
+        self.encoder
+            .int(opcode)
+            .bool(false)
+            .int(-1)
+            .raw(body.bytes());
         self.count += 1;
     }
 
@@ -53,6 +66,7 @@ pub(crate) fn refused(decoder: &mut Decoder<'_>) -> Result<Option<(usize, i32)>,
         match kind {
             _ if is_end => break,
             CREATED => drop(reply::path(decoder)?),
+            CREATED_WITH_STAT => drop((reply::path(decoder)?, reply::stat(decoder)?)),
             DELETED => {}
             DATA_SET => drop(reply::stat(decoder)?),
             REFUSED => {

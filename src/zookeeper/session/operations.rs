@@ -22,9 +22,6 @@ use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::session::Session;
 
-const CREATE: (&str, i32) = ("create", 1);
-const CREATE_CONTAINER: (&str, i32) = ("createContainer", 19);
-const CREATE_TTL: (&str, i32) = ("createTTL", 21);
 const ADD_WATCH: (&str, i32) = ("addWatch", 106);
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
@@ -74,20 +71,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         acl: &[Acl],
         kind: ZnodeKind,
     ) -> Result<String, SessionError> {
-        // `org.apache.zookeeper.CreateMode.toFlag`.
-        let (operation, flags) = match kind {
-            ZnodeKind::Persistent { sequential } => (CREATE, 2 * i32::from(sequential)),
-            ZnodeKind::Container => (CREATE_CONTAINER, 4),
-            ZnodeKind::Ttl { sequential, .. } => (CREATE_TTL, 5 + i32::from(sequential)),
-        };
-        let mut body = Encoder::default();
-        body.ustring(Some(path))
-            .buffer(data)
-            .vector(acl, Acl::encode)
-            .int(flags);
-        if let ZnodeKind::Ttl { milliseconds, .. } = kind {
-            body.long(milliseconds);
-        }
+        let (operation, body) = kind.creation(path, data, acl);
         self.call_opcode(operation, &body, reply::path).await
     }
 

@@ -6,8 +6,8 @@ use std::io;
 use std::sync::Arc;
 
 use crate::ensemble::znode_path::is_below;
-use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::Request;
+use crate::zookeeper::message::ZnodeKind;
 use crate::zookeeper::message::multi::Batch;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::message::stat_and_acl::Stat;
@@ -26,7 +26,7 @@ const COUNTER_CHILD: &str = "kubectl-zk";
 const MAX_INLINE_ADVANCE: u32 = 10_000;
 
 /// A znode to restore.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DesiredZnode {
     /// The destination path, which is empty for the root.
     pub(crate) path: String,
@@ -35,11 +35,23 @@ pub(crate) struct DesiredZnode {
     pub(crate) acl: Arc<[Acl]>,
     /// The number of children ever created, which is the next sequence number.
     pub(crate) children: i32,
+    pub(crate) kind: ZnodeKind,
+    /// The data version, which only a restore reproduces.
+    pub(crate) version: i32,
     /// An ancestor of the subtree is created if it is missing, but never overwritten.
     pub(crate) is_ancestor: bool,
 }
 
 impl DesiredZnode {
+    /// Returns the path as clients write it, with `/` for the root.
+    pub(crate) fn name(&self) -> &str {
+        if self.path.is_empty() {
+            "/"
+        } else {
+            &self.path
+        }
+    }
+
     pub(crate) fn size(&self) -> usize {
         self.data.as_ref().map_or(0, ZnodeData::size)
     }
@@ -106,6 +118,8 @@ impl<'a> SubtreeSelector<'a> {
             data: node.data.map(ZnodeData::Memory),
             acl,
             children: node.stat.cversion,
+            kind: node.stat.kind(),
+            version: node.stat.version,
             is_ancestor: is_above || is_root,
         });
     }
@@ -139,6 +153,9 @@ pub(crate) enum Op<'a> {
     Create(&'a DesiredZnode),
     /// Sets the data if the znode still has this version.
     SetData(&'a DesiredZnode, i32),
+    /// Sets the data this many times if the znode still has this version, to raise that. Only the last
+    /// write has the data, so all must be in one batch.
+    RaiseVersion(&'a DesiredZnode, i32, u32),
     /// Creates and deletes this znode the given number of times, to advance its parent's sequence
     /// counter.
     AdvanceCounter(String, u32),
@@ -171,7 +188,8 @@ pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], existing: &[ZnodeState]) 
         let will_have = had.saturating_add(created.get(&*node.path).copied().unwrap_or_default());
         let missing = node.children.saturating_sub(will_have);
         if let Ok(missing @ 1..) = u32::try_from(missing) {
-            let when = if missing <= MAX_INLINE_ADVANCE {
+            // The servers delete a container that has had a child and has none.
+            let when = if missing <= MAX_INLINE_ADVANCE && node.kind != ZnodeKind::Container {
                 &mut ops
             } else {
                 &mut later
@@ -187,10 +205,12 @@ pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], existing: &[ZnodeState]) 
     ops
 }
 
-impl Op<'_> {
+impl<'a> Op<'a> {
     pub(crate) fn path(&self) -> &str {
         match self {
-            Self::Create(node) | Self::SetData(node, _) => &node.path,
+            Self::Create(node) | Self::SetData(node, _) | Self::RaiseVersion(node, ..) => {
+                &node.path
+            }
             Self::AdvanceCounter(path, _) => path,
         }
     }
@@ -207,33 +227,30 @@ impl Op<'_> {
     pub(crate) fn size(&self) -> usize {
         match self {
             Self::Create(node) | Self::SetData(node, _) => node.size() + node.path.len(),
+            Self::RaiseVersion(node, _, writes) => {
+                node.size() + *writes as usize * empty_write_size(node)
+            }
             Self::AdvanceCounter(path, _) => 2 * path.len(),
         }
     }
 
     /// Adds the requests of one repetition to `batch`.
     pub(crate) fn add(&self, batch: &mut Batch) -> io::Result<()> {
-        let data = match self {
-            Self::Create(node) | Self::SetData(node, _) => {
-                node.data.as_ref().map(ZnodeData::read).transpose()?
-            }
-            Self::AdvanceCounter(..) => None,
-        };
-        match self {
+        let read = |node: &'a DesiredZnode| node.data.as_ref().map(ZnodeData::read).transpose();
+        match *self {
             Self::Create(node) => {
-                batch.add(&create(&node.path, data.as_deref(), &node.acl));
+                batch.create(node.kind, &node.path, read(node)?.as_deref(), &node.acl)
             }
-            Self::SetData(node, version) => batch.add(&Request::SetData {
-                path: if node.path.is_empty() {
-                    "/"
-                } else {
-                    &node.path
-                },
-                data: data.as_deref(),
-                version: *version,
-            }),
-            Self::AdvanceCounter(path, _) => {
-                batch.add(&create(path, None, &[Acl::world(Acl::ALL)]));
+            Self::SetData(node, version) => batch.add(&set(node, read(node)?.as_deref(), version)),
+            Self::RaiseVersion(node, first, writes) => {
+                let last = first.wrapping_add_unsigned(writes - 1);
+                for version in first..last {
+                    batch.add(&set(node, None, version));
+                }
+                batch.add(&set(node, read(node)?.as_deref(), last));
+            }
+            Self::AdvanceCounter(ref path, _) => {
+                batch.create(ZnodeKind::default(), path, None, &[Acl::world(Acl::ALL)]);
                 batch.add(&Request::Delete { path, version: -1 });
             }
         }
@@ -241,12 +258,16 @@ impl Op<'_> {
     }
 }
 
-fn create<'a>(path: &'a str, data: Option<&'a [u8]>, acl: &'a [Acl]) -> Request<'a> {
-    Request::Create {
-        path,
+/// Returns the bytes that a write without data takes in a batch.
+pub(super) fn empty_write_size(node: &DesiredZnode) -> usize {
+    node.name().len() + 21
+}
+
+fn set<'a>(node: &'a DesiredZnode, data: Option<&'a [u8]>, version: i32) -> Request<'a> {
+    Request::SetData {
+        path: node.name(),
         data,
-        acl,
-        mode: CreateMode::Persistent,
+        version,
     }
 }
 

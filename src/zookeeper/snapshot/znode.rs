@@ -4,6 +4,7 @@ use crate::ensemble::znode_path::ZnodePath;
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Encoder;
 use crate::zookeeper::jute::Malformed;
+use crate::zookeeper::message::ZnodeKind;
 use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// Each server updates these znodes independently, so the digest excludes them
@@ -86,6 +87,18 @@ impl StatPersisted {
     /// Whether the znode has a TTL.
     pub(crate) fn has_ttl(&self) -> bool {
         self.owner & TTL == TTL
+    }
+
+    /// Returns the kind of a znode that is not ephemeral.
+    pub(crate) fn kind(&self) -> ZnodeKind {
+        match self.owner {
+            CONTAINER => ZnodeKind::Container,
+            owner if self.has_ttl() => ZnodeKind::Ttl {
+                sequential: false,
+                milliseconds: owner & !TTL,
+            },
+            _ => ZnodeKind::default(),
+        }
     }
 
     /// Returns the owning session if the znode is ephemeral.

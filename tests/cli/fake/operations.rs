@@ -163,6 +163,7 @@ impl Client {
         require(parent.owner == 0, EPHEMERAL_PARENT)?;
         let znode = tree.znode(&path);
         (znode.data, znode.acl) = (request.data.clone(), acl);
+        znode.ttl = (15 < request.opcode).then_some(request.ttl);
         out.ustring(Some(&path));
         if request.opcode != 1 {
             stat(znode, out);
@@ -176,7 +177,9 @@ impl Client {
     fn multi(&mut self, tree: &mut Tree, parts: &[Request], out: &mut Encoder) {
         let before = tree.clone();
         for (failed, part) in parts.iter().enumerate() {
-            out.int(part.opcode).bool(false).int(0);
+            // Containers and TTL znodes have the result of create2.
+            let result = if 15 < part.opcode { 15 } else { part.opcode };
+            out.int(result).bool(false).int(0);
             if let Err(error) = self.execute(tree, part, out) {
                 (*tree, *out) = (before, Encoder::default());
                 let mut codes = vec![0; failed];

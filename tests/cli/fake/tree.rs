@@ -27,6 +27,8 @@ pub(crate) struct Znode {
     /// The session of an ephemeral znode.
     pub(crate) owner: i64,
     pub(crate) mtime: i64,
+    /// The TTL, or 0 for a container.
+    pub(crate) ttl: Option<i64>,
 }
 
 /// The znodes, and the restrictions on them.

@@ -21,16 +21,28 @@ async fn missing_znodes_are_created_and_existing_ones_kept() {
     let world = World::with_zk().await;
     let line = format!("restore zk --from {from} --path /app/a");
     let outcome = world.zk(&line).await;
-    insta::assert_snapshot!(without_origin(&outcome.succeeded().stderr), @"ensemble/zk: znodes created: 2, overwritten: 0, unchanged (including parents): 0");
+    insta::assert_snapshot!(without_origin(&outcome.succeeded().stderr), @"
+    restored znodes have new transaction ids, times and ACL versions, and a TTL begins again
+    ensemble/zk: znodes created: 2, overwritten: 0, unchanged: 0
+    ");
     assert_eq!(written(&world), ["create /app=hello\ncreate /app/a=you"]);
     let change = |tree: &mut Tree| tree.set("/app/a", Some(b"new"));
     world.servers.tree(change);
     let again = world.zk(&line).await;
-    insta::assert_snapshot!(without_origin(&again.succeeded().stderr), @"ensemble/zk: znodes created: 0, overwritten: 0, unchanged (including parents): 2");
+    insta::assert_snapshot!(without_origin(&again.succeeded().stderr), @"
+    Warning: the restore leaves 1 znode with other data, which --overwrite would replace:
+      /app/a
+    ensemble/zk: znodes created: 0, overwritten: 0, unchanged: 0, left different: 1
+    ");
     let all = world
         .zk(&format!("restore zk --from {from} --path /"))
         .await;
-    insta::assert_snapshot!(without_origin(&all.succeeded().stderr), @"ensemble/zk: znodes created: 1, overwritten: 0, unchanged (including parents): 2");
+    insta::assert_snapshot!(without_origin(&all.succeeded().stderr), @"
+    Warning: the restore leaves 1 znode with other data, which --overwrite would replace:
+      /app/a
+    restored znodes have new transaction ids, times and ACL versions, and a TTL begins again
+    ensemble/zk: znodes created: 1, overwritten: 0, unchanged: 1, left different: 1
+    ");
     assert_eq!(written(&world)[1..], ["create /b="]);
     assert_eq!(world.api.changes(), "");
 }
@@ -47,14 +59,22 @@ async fn overwriting_needs_the_flag_and_a_confirmation() {
     let line = format!("restore zk --from {from} --path /app");
     let overwrite = format!("{line} --overwrite");
     let asked = world.zk_answering("n\n", &overwrite).await;
-    insta::assert_snapshot!(without_origin(&asked.failed().stderr), @r"Overwrite the data of 2 znodes of ensemble zk in namespace default, context test, with older data? ACLs stay. (y/N): error: nothing was restored");
+    insta::assert_snapshot!(without_origin(&asked.failed().stderr), @r#"
+    no client can lower a data version, so that of "/app" and 1 other znode is higher than before
+    restored znodes have new transaction ids, times and ACL versions, and a TTL begins again
+    Overwrite the data of 2 znodes of ensemble zk in namespace default, context test, with the earlier state? (y/N): error: nothing was restored
+    "#);
     world.servers.tree(|tree| tree.znode("/app/a").owner = 1);
     let refused = world.zk(&format!("{overwrite} --yes")).await;
     assert!(refused.failed().stderr.contains("/app/a is now ephemeral"));
     world.servers.tree(|tree| tree.znode("/app/a").owner = 0);
     world.zk(&format!("{line} --to /old")).await.succeeded();
     let done = world.zk(&format!("{overwrite} --yes")).await;
-    insta::assert_snapshot!(without_origin(&done.succeeded().stderr), @"ensemble/zk: znodes created: 0, overwritten: 2, unchanged (including parents): 0");
+    insta::assert_snapshot!(without_origin(&done.succeeded().stderr), @r#"
+    no client can lower a data version, so that of "/app" and 1 other znode is higher than before
+    restored znodes have new transaction ids, times and ACL versions, and a TTL begins again
+    ensemble/zk: znodes created: 0, overwritten: 2, unchanged: 0
+    "#);
     let beside = "create /old=hello\ncreate /old/a=you";
     let over = "set /app=hello\nset /app/a=you";
     assert_eq!(written(&world), [beside, over]);
@@ -91,11 +111,13 @@ async fn invalid_targets_and_denied_writes_are_reported() {
     insta::assert_snapshot!(without_origin(&said.replace(&from, "FILE")), @r#"
     error: FILE has no znode /nowhere to restore
     hint: ephemeral znodes and ZooKeeper's own znodes are never restored
+    hint: to undo a recent change from the servers' logs: kubectl zk znode history zk /nowhere -n default
     error: /zookeeper/a is ZooKeeper's own: nothing is restored there
     error: the znode /x does not exist
     hint: create it: kubectl zk connection-string zk --chroot /x --create-chroot -n default
     error: ensemble "other" not found in namespace "default"
     hint: existing ensembles: zk
+    restored znodes have new transaction ids, times and ACL versions, and a TTL begins again
     error: cannot restore znode /app; what was restored before stays: the server answered NoAuth (-102): the znode's ACL does not allow it
     hint: the superuser may write it: its password is read with the right to get secrets, and servers learn a new one when they restart
     "#);
