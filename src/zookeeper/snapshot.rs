@@ -22,7 +22,7 @@ pub(crate) mod data_profiler;
 pub(crate) mod data_versions;
 pub(crate) mod exact_from_fuzzy;
 pub(crate) mod file_format;
-pub(crate) mod likely_mistake;
+pub(crate) mod incidents;
 pub(crate) mod learner;
 pub(crate) mod record_buffer;
 pub(crate) mod replay;

@@ -8,12 +8,13 @@ mod fuzzed;
 mod inspect;
 mod logged_disk;
 mod overwriting;
-mod point_in_time;
+pub(crate) mod point_in_time;
 mod reader;
 pub(crate) mod samples;
 pub(crate) mod schedule;
 mod schedule_access;
 mod schedule_claim;
+mod undo;
 
 use std::collections::BTreeMap;
 use std::io::Read as _;

@@ -1,6 +1,5 @@
-//! `znode history`: lists the logged changes in a subtree, and prints the commands that undo one.
+//! `znode history`: lists the logged changes in a subtree, and prints the command that undoes an incident.
 
-use crate::backup::file_name::past_stem;
 use crate::backup::server_logs::ServerLogs;
 use crate::backup::server_logs::Start;
 use crate::backup::server_logs::copy_hints;
@@ -12,14 +11,12 @@ use crate::backup::timeline::TimelineError;
 use crate::engine::Context;
 use crate::engine::member_lookup;
 use crate::engine::plan_output::print_view;
-use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::formatting::count;
 use crate::ensemble::moment::LogPosition;
 use crate::ensemble::moment::Moment;
+use crate::ensemble::moment::TransactionRange;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
@@ -33,14 +30,19 @@ use crate::workflow::znode::owners;
 use crate::zookeeper::snapshot::change_history::ChangeCollector;
 use crate::zookeeper::snapshot::change_history::ChangeKind;
 use crate::zookeeper::snapshot::change_history::Changes;
-use crate::zookeeper::snapshot::change_history::LoggedChange;
-use crate::zookeeper::snapshot::likely_mistake::EARLIER_ATTEMPTS;
-use crate::zookeeper::snapshot::likely_mistake::LikelyMistake;
+use crate::zookeeper::snapshot::incidents;
+use crate::zookeeper::snapshot::incidents::Incident;
+use crate::zookeeper::snapshot::incidents::SCRIPT_PAUSE;
 use jiff::Timestamp;
 use std::collections::BTreeSet;
 
 /// The lines of a screen that are left for the header, the notes and the hints.
-const RESERVED_LINES: usize = 10;
+const RESERVED_LINES: usize = 9;
+
+/// The usual width of a row or a hint. A narrower terminal wraps them.
+const LINE_WIDTH: usize = 120;
+
+const MIN_ROWS: usize = 5;
 
 /// The changes that are asked for.
 #[derive(Clone, Copy)]
@@ -77,7 +79,9 @@ pub(super) async fn run(context: &Context<'_>, mut args: HistoryArgs) -> Result<
             Period::Since(past_moment(context, since, Timestamp::now(), "--since")?)
         }
         (None, Some(height)) => {
-            Period::Last(height.saturating_sub(RESERVED_LINES).max(RESERVED_LINES))
+            let rows =
+                (height / LINE_WIDTH.div_ceil(ui.width().max(1))).saturating_sub(RESERVED_LINES);
+            Period::Last(rows.max(MIN_ROWS))
         }
         (None, None) => Period::All,
     };
@@ -125,7 +129,12 @@ pub(super) async fn run(context: &Context<'_>, mut args: HistoryArgs) -> Result<
     }
     print_extent(context, &args, &seen, &history);
     if is_table {
-        print_next_commands(context, &args, &history);
+        let others = if matches!(period, Period::Last(_)) {
+            3
+        } else {
+            20
+        };
+        print_incidents(context, &args, &history, others);
         let intent = context.cluster.intent(&args.name).await;
         if !matches!(intent, Ok((Intent::Known(it), _)) if it.purges_by_age()) {
             ui.status("restart no server before an undo, because its start may purge these logs");
@@ -209,7 +218,7 @@ async fn longest_history(
 }
 
 /// Asks for older logs until they have the period, the start of each deletion in it, and a snapshot from
-/// before the change to undo.
+/// before the incident to undo.
 fn read_history(
     timeline: &Timeline<'_>,
     server: &ServerLogs,
@@ -239,25 +248,20 @@ fn read_history(
         .filter(|_| matches!(period, Period::Since(_)))
         .unwrap_or(0);
     let is_covered = listed_since.is_some_and(|since| {
-        let mistake = LikelyMistake::find(&changes, offered_since);
-        let offered = mistake
-            .iter()
-            .flat_map(|it| [Some(it.change), it.earlier_deletions])
-            .flatten();
-        let mut shown = changes
-            .iter()
-            .filter(|it| since <= it.end.zxid)
-            .chain(offered.clone());
-        // Without a period, the earlier attempts of a deletion are looked for too.
-        let lacks_attempts = |it: &LoggedChange<'_>| {
-            matches!(period, Period::Last(_))
-                && it.kind == ChangeKind::Deleted
-                && it.start.time.saturating_sub(first.time) <= EARLIER_ATTEMPTS
+        let mut deletions = changes.iter().filter(|it| {
+            since <= it.end.zxid && it.kind == ChangeKind::Deleted && it.is_restorable()
+        });
+        let is_whole = |it: &Incident<'_>| {
+            earliest.zxid <= it.start.zxid
+                && SCRIPT_PAUSE < it.start.time.saturating_sub(first.time)
+                && !it
+                    .sessions()
+                    .any(|session| changes.may_have_begun_before(session, it.start, first))
         };
-        !shown.any(|it| changes.may_have_begun_before(&it, first))
-            && offered
-                .clone()
-                .all(|it| earliest.zxid <= it.start.zxid && !lacks_attempts(&it))
+        !deletions.any(|it| changes.may_have_begun_before(it.session, it.start, first))
+            && incidents::find(&changes, offered_since)
+                .first()
+                .is_none_or(is_whole)
     });
     if !is_covered && timeline.has_older_logs(&sequence) {
         return Err(TimelineError::NeedsOlderLogs);
@@ -275,112 +279,65 @@ fn read_history(
     })
 }
 
-fn print_next_commands(context: &Context<'_>, args: &HistoryArgs, history: &ServerHistory) {
-    let (ui, name, path) = (context.ui, &args.name, &args.path);
-    // The last write of a busy subtree is no likely mistake, unless the user has named the period.
-    let is_likely = |it: &LikelyMistake<'_>| {
-        it.change.kind == ChangeKind::Deleted || args.since.is_some() || !history.has_older_logs
-    };
-    let Some(mistake) =
-        LikelyMistake::find(&history.changes, history.offered_since).filter(is_likely)
-    else {
-        if history.has_more {
-            return;
-        }
-        let restore = command!("kubectl zk restore {} --from FILE --path {}", name, path);
-        let restore =
-            restore.purpose("to undo a deletion that is older than the logs, use a backup");
-        return ui.hint(&context.in_namespace(&restore));
-    };
-    let recover = |goal: String, change: &LoggedChange<'_>, before: i64| {
-        for line in recovery_commands(
-            name,
-            &goal,
-            change,
-            (history.earliest.zxid <= before).then_some(before),
-        ) {
-            ui.hint(&context.in_namespace(&line));
-        }
-    };
-    let change = &mistake.change;
-    if 0 < mistake.later_creations && change.kind == ChangeKind::Deleted {
-        ui.warning(&format!(
-            "a client or a restore has created {} there since the deletion; only restore \
-             --overwrite replaces existing data",
-            count(mistake.later_creations, "znode")
-        ));
-    }
-    if 0 < mistake.later_deletions {
-        let later = count(mistake.later_deletions, "later deletion");
-        ui.warning(&format!(
-            "a restore of {} can also undo {later}",
-            change.path()
-        ));
-    }
-    recover(
-        format!("to undo {}", describe(change)),
-        change,
-        change.start.zxid,
-    );
-    if let [write, others @ ..] = &mistake.concurrent_writes[..] {
-        let goal = "to recover a write that was made during the deletion".to_owned();
-        recover(goal, write, write.start.zxid.saturating_add(1));
-        if !others.is_empty() {
-            ui.warning(&format!(
-                "the list has {} during the deletion; recover each from the tree before the next \
-                 transaction",
-                count(others.len(), "further write")
+/// Offers the undo of the likeliest mistake, and names up to `others` further incidents.
+fn print_incidents(
+    context: &Context<'_>,
+    args: &HistoryArgs,
+    history: &ServerHistory,
+    others: usize,
+) {
+    let (ui, name) = (context.ui, &args.name);
+    let incidents = incidents::find(&history.changes, history.offered_since);
+    let restore = || command!("kubectl zk restore {}", name);
+    let Some((likeliest, rest)) = incidents.split_first() else {
+        let older = restore()
+            .flag("--from", ["FILE"])
+            .flag("--path", [&args.path]);
+        if !history.has_more {
+            ui.hint(&context.in_namespace(
+                &older.purpose("to undo a change that is older than the logs, use a backup"),
             ));
         }
+        return;
+    };
+    let undo = |incident: &Incident<'_>| {
+        let range = TransactionRange {
+            first: incident.start.zxid,
+            last: incident.end.zxid,
+        };
+        let spared = incident.bystanders(&history.changes);
+        restore()
+            .flag(
+                "--from",
+                (range.first < history.earliest.zxid).then_some("FILE"),
+            )
+            .flag("--path", [ZnodePath::from_server(incident.prefix)])
+            .flag("--transactions", [range])
+            .flag(
+                "--except-session",
+                spared.iter().map(|it| format!("{it:#x}")),
+            )
+    };
+    if !rest.is_empty() {
+        ui.status("other incidents, with the arguments of restore that undo them:");
     }
-    if let Some(earlier) = &mistake.earlier_deletions {
-        recover(
-            format!("if {} was a mistake too", describe(earlier)),
-            earlier,
-            earlier.start.zxid,
-        );
+    for incident in rest.iter().take(others) {
+        let line = undo(incident).unscoped();
+        let arguments = line.strip_prefix(&restore().unscoped()).unwrap_or(&line);
+        ui.status(&format!("  {incident}:{arguments}"));
     }
-}
-
-fn describe(change: &LoggedChange<'_>) -> String {
-    let what = match change.kind {
-        ChangeKind::Deleted => format!("the deletion of {}", count(change.znodes, "znode")),
-        _ => "the change of data".to_owned(),
+    if others < rest.len() {
+        ui.status(&format!(
+            "  and {} more, which a narrower path can show",
+            rest.len() - others
+        ));
+    }
+    let source = if likeliest.start.zxid < history.earliest.zxid {
+        " from a backup, because no snapshot is old enough"
+    } else {
+        ""
     };
-    format!("{what} at {}", change.start.formatted_time())
-}
-
-/// Returns the commands that restore the path of a change from the tree before a transaction or, if
-/// the snapshots are too new for that, from a backup.
-fn recovery_commands(
-    name: &EnsembleName,
-    goal: &str,
-    change: &LoggedChange<'_>,
-    before: Option<i64>,
-) -> Vec<Suggestion> {
-    let restore = |file: &str| {
-        command!(
-            "kubectl zk restore {} --from {} --path {}",
-            name,
-            file,
-            change.path()
-        )
-        .arg_if(change.kind != ChangeKind::Deleted, "--overwrite")
-    };
-    let Some(zxid) = before else {
-        return vec![restore("FILE").purpose(format!(
-            "{goal}, use a backup, because no snapshot is old enough"
-        ))];
-    };
-    let file = past_stem(name.as_str(), Moment::Transaction(zxid)) + ".tgz";
-    let backup = command!(
-        "kubectl zk backup {} --before {} -o {}",
-        name,
-        format!("{zxid:#x}"),
-        file
+    ui.hint(
+        &context.in_namespace(&undo(likeliest).purpose(format!("to undo {likeliest}{source}"))),
     );
-    vec![
-        backup.purpose(format!("{goal}, save the earlier tree")),
-        restore(&file).purpose("then restore the subtree"),
-    ]
 }

@@ -18,13 +18,13 @@ use crate::zookeeper::snapshot::transaction::TxnOp;
 use crate::zookeeper::snapshot::znode::parent;
 
 /// The longest pause within a recursive deletion, in milliseconds. It allows for an election.
-const LONG_PAUSE: i64 = 60_000;
+pub(super) const LONG_PAUSE: i64 = 60_000;
 
 /// The longest pause if another session wrote in the subtree meanwhile, because the tree before the
 /// earlier deletion lacks that write.
-const SHORT_PAUSE: i64 = 2_000;
+pub(super) const SHORT_PAUSE: i64 = 2_000;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum ChangeKind {
     Created,
     DataChanged,
@@ -221,16 +221,14 @@ impl Changes {
         })
     }
 
-    /// Whether a deletion may have begun before `first`, the first transaction that was read.
+    /// Whether a session's series of changes may have begun before `first`, the first transaction that was read.
     pub(crate) fn may_have_begun_before(
         &self,
-        change: &LoggedChange<'_>,
+        session: i64,
+        start: LogPosition,
         first: LogPosition,
     ) -> bool {
-        change.kind == ChangeKind::Deleted
-            && change.is_restorable()
-            && !self.new_sessions.contains(&change.session)
-            && change.start.time.saturating_sub(first.time) <= LONG_PAUSE
+        !self.new_sessions.contains(&session) && start.time.saturating_sub(first.time) <= LONG_PAUSE
     }
 }
 
@@ -250,7 +248,7 @@ impl LoggedChange<'_> {
         ZnodePath::from_server(self.prefix)
     }
 
-    pub(super) fn is_restorable(&self) -> bool {
+    pub(crate) fn is_restorable(&self) -> bool {
         !self.is_transient && !is_below(self.prefix, RESERVED)
     }
 }

@@ -75,9 +75,8 @@ impl Disk {
     }
 
     fn write(&mut self, step: &str) {
-        (self.zxid, self.time) = (self.zxid + 1, self.time + 60_000);
+        self.time += 60_000;
         let mut bytes = Encoder::default();
-        bytes.long(SESSION).int(0).long(self.zxid).long(self.time);
         if let Some(path) = step.strip_prefix('+') {
             bytes.int(1).ustring(Some(path)).ustring(Some(SECRET));
             bytes.int(1).int(31).ustring(Some("digest"));
@@ -86,6 +85,19 @@ impl Disk {
         } else {
             bytes.int(2).ustring(step.strip_prefix('-'));
         }
+        self.log(SESSION, bytes.bytes());
+    }
+
+    /// Logs a transaction, which begins with its opcode, at the current time.
+    pub(super) fn log(&mut self, session: i64, transaction: &[u8]) {
+        self.zxid += 1;
+        let mut bytes = Encoder::default();
+        bytes
+            .long(session)
+            .int(0)
+            .long(self.zxid)
+            .long(self.time)
+            .raw(transaction);
         let digest = self.apply(vec![Transaction::decode(bytes.bytes()).unwrap()]);
         bytes.int(2).long(digest.cast_signed());
         let mut record = Encoder::default();

@@ -17,7 +17,7 @@ use crate::fake::ensemble::Behaviour;
 const INCIDENT: &str = "+/app +/app/a snapshot +/app/b election -/app/a -/app/b -/app +/c";
 
 /// Server 2 leads, and has committed all that its disk has.
-async fn ensemble(disks: [&Disk; 3]) -> World {
+pub(super) async fn ensemble(disks: [&Disk; 3]) -> World {
     let world = World::with_zk().await;
     let zxid = &*format!("{:#x}", disks[1].zxid).leak();
     for (id, disk) in (1..).zip(disks) {
@@ -53,7 +53,7 @@ async fn before(world: &World, moment: &str) -> String {
     paths[1..].join(" ")
 }
 
-fn hinted(outcome: &Outcome) -> Vec<&str> {
+pub(crate) fn hinted(outcome: &Outcome) -> Vec<&str> {
     let lines = outcome.stderr.lines();
     lines
         .filter_map(|it| Some(it.split_once("kubectl zk ")?.1))
@@ -88,8 +88,7 @@ async fn the_printed_commands_undo_a_deletion() {
     2026-01-01T00:04:00.000Z   0x200000001   0x300000c59ab0000   10.99.0.1   deleted   3        /app
     --- stderr
     the logs of server 1 reach back to 2026-01-01T00:01:00.000Z (transaction 0x100000001)
-    hint: to undo the deletion of 3 znodes at 2026-01-01T00:04:00.000Z, save the earlier tree: kubectl zk backup zk --before 0x200000001 -o zk-as-before-0x200000001.tgz -n default
-    hint: then restore the subtree: kubectl zk restore zk --from zk-as-before-0x200000001.tgz --path /app -n default
+    hint: to undo 3 deletions at 2026-01-01T00:04:00.000Z: kubectl zk restore zk --path /app --transactions 0x200000001-0x200000003 -n default
     ");
     assert_eq!(world.api.log().matches("/exec").count(), 4, "one download");
     let json = world.zk("znode history zk -o json").await;
@@ -97,11 +96,7 @@ async fn the_printed_commands_undo_a_deletion() {
         json.stdout.contains("/c") && !json.stdout.contains(SECRET),
         "{json}"
     );
-    let folder = tempfile::tempdir().unwrap();
-    for line in hinted(&history) {
-        let line = line.replace("zk-as", &format!("{}/zk-as", folder.path().display()));
-        world.zk(&line).await.succeeded();
-    }
+    world.zk(hinted(&history)[0]).await.succeeded();
     assert!(world.servers.tree(|it| it.nodes.contains_key("/app/b")));
     assert_eq!(world.api.changes(), "");
 }
@@ -111,8 +106,10 @@ async fn the_advice_follows_the_history() {
     for (steps, text) in [
         ("", "has logged no transaction"),
         ("+/other", "--from FILE --path /a"),
-        ("+/a -/a +/a", "only restore --overwrite"),
-        ("+/a +/a/b -/a/b +/a/c -/a/c -/a", "--before 0x100000003"),
+        (
+            "+/a +/a/b -/a/b +/a/c -/a/c -/a",
+            "--path /a --transactions 0x100000005-0x100000006",
+        ),
     ] {
         let outcome = ensemble([&Disk::new(steps); 3])
             .await
@@ -436,7 +433,7 @@ async fn a_period_needs_only_its_own_files_and_the_whole_of_a_deletion() {
         "{history}"
     );
     assert!(
-        hinted(&history)[0].contains("--before 0x100000006"),
+        hinted(&history)[0].contains("--transactions 0x100000006-0x100000007"),
         "{history}"
     );
     assert_eq!(

@@ -23,7 +23,7 @@ use crate::znode::java_client::encode;
 
 const MOMENTS: usize = 20;
 
-/// The Java client deletes a subtree, and the printed commands bring it back.
+/// The Java client deletes a subtree, and the printed command brings it back.
 pub(super) fn verify(test: &Fixture<'_>) {
     for path in ["/undo", "/undo/a", "/undo/a/b", "/undo/c"] {
         test.java.create(path, path);
@@ -43,7 +43,7 @@ pub(super) fn verify(test: &Fixture<'_>) {
     );
     assert_eq!(last[2..], [&session, &pod, "deleted", "4", "/undo"]);
     for hint in history.hinted() {
-        run_hint(&format!("cd {} && {hint}", test.file("")));
+        run_hint(&hint);
     }
     assert_eq!(test.java.text("/undo/a/b"), "/undo/a/b", "DATA LOSS");
 }
@@ -67,24 +67,74 @@ fn a_deleted_subtree_loses_nothing_since_its_backup() {
         let pods = zk.uids();
         run("znode rm zk /app -r --login app");
 
-        let on_call = namespace.user_for("on-call", &["znode.history"]);
+        let on_call = namespace.user_for("on-call", &["znode.history", "restore"]);
         let history = on_call
             .zk(&["znode", "history", "zk", "/app"])
             .exits_with(0);
         println!("{}{}", history.stdout, history.stderr);
         assert_eq!(history.stdout.matches("deleted").count(), 1);
         assert!(!history.stdout.contains("hidden") && !history.stdout.contains("app:"));
-        let [backup, restore] = history.hinted().try_into().unwrap();
-        run_hint(&format!(
-            "cd {folder} && {backup} --kubeconfig {}",
-            on_call.kubeconfig()
-        ));
-        run_hint(&format!("cd {folder} && {restore}"));
+        let [restore] = history.hinted().try_into().unwrap();
+        run_hint(&format!("{restore} --kubeconfig {}", on_call.kubeconfig()));
         let _data = DataCheck;
         assert_eq!(run(&format!("backup diff {folder}/expected.tgz zk")), "");
         assert_eq!(run("znode get zk /app/new/10 --login app").trim(), "hidden");
         assert_eq!(zk.uids(), pods);
     }
+}
+
+#[live_test(tier = full, area = backup, minutes = 2)]
+fn an_incident_of_several_kinds_is_undone() {
+    let (namespace, folder) = (Namespace::new("incident"), tempfile::tempdir().unwrap());
+    let zk = namespace.create(
+        "zk",
+        &["--replicas=1", "--config=extendedTypesEnabled=true"],
+    );
+    let run = |line: &str| plugin(&zk, line).ok();
+    let deleted_part = |name: &str| {
+        let file = folder.path().join(name);
+        run(&format!("backup zk -o {}", file.display()));
+        let znodes = read(&file)
+            .1
+            .into_values()
+            .filter(|it| it.is_within("/app/box"));
+        Vec::from_iter(znodes.map(|it| (it.path, it.data, it.stat.owner, it.stat.version)))
+    };
+    for line in [
+        "/app/a old -p",
+        "/app/b old",
+        "/app/box --container",
+        "/app/box/ttl 0 --ttl 1h",
+    ] {
+        run(&format!("znode create zk {line}"));
+    }
+    for data in ["1", "2", "3"] {
+        run(&format!("znode set zk /app/box/ttl {data}"));
+    }
+    let before = deleted_part("before.tgz");
+    for line in [
+        "set zk /app/a wrong",
+        "set zk /app/b wrong",
+        "acl set zk /app/a world:anyone:r",
+        "rm zk /app/box -r",
+    ] {
+        run(&format!("znode {line}"));
+    }
+    let zxids = run("znode history zk /app -o jsonpath={.items[*].lastZxid}");
+    let [.., first, _, _, last] = Vec::from_iter(zxids.split_whitespace())[..] else {
+        panic!("{zxids}");
+    };
+    run("znode set zk /app/b newer");
+    let done = plugin(
+        &zk,
+        &format!("restore zk --path /app --transactions {first}-{last}"),
+    );
+    assert!(done.exits_with(0).stderr.contains("\n  /app/b\n"));
+    let _data = DataCheck;
+    assert_eq!(deleted_part("after.tgz"), before);
+    assert_eq!(run("znode get zk /app/a").trim(), "old");
+    assert_eq!(run("znode get zk /app/b").trim(), "newer");
+    assert!(run("znode acl get zk /app/a").contains("cdrwa"));
 }
 
 #[live_test(tier = full, area = backup, minutes = 6)]

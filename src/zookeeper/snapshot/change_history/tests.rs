@@ -1,8 +1,8 @@
-//! Tests of the folding of deletions, and of the choice of the change to undo.
+//! Tests of the folding of deletions, and of the grouping into incidents.
 
 use super::*;
 
-use crate::zookeeper::snapshot::likely_mistake::LikelyMistake;
+use crate::zookeeper::snapshot::incidents;
 
 /// Each line is `SECOND SESSION OPERATION…`, and its number is its zxid. An operation is a path
 /// after `+` (create), `e` (create an ephemeral), `=` (set) or `-` (delete), or `!` (end the session).
@@ -74,9 +74,6 @@ fn writes_elsewhere_and_of_other_sessions_do_not_split_it() {
         log,
         "1 Deleted /a 3; 2 DataChanged / 1; 3 Created /a/c 1",
     );
-    let all = changes("/", log);
-    let missed = LikelyMistake::find(&all, 0).unwrap().concurrent_writes;
-    assert!(missed.into_iter().map(describe).eq(["3 Created /a/c 1"]));
 }
 
 #[test]
@@ -101,42 +98,37 @@ fn the_servers_own_deletions_are_expiries() {
 }
 
 #[test]
-fn the_likely_mistake_is_the_latest_large_deletion() {
-    let large = "0 1 -/a/0 -/a/1 -/a/2 -/a/3 -/a/4 -/a/5 -/a/6 -/a/7 -/a/8 -/a";
+fn incidents_are_grouped_and_the_likeliest_comes_first() {
+    let beats = "0 9 =/beat; 40 9 =/beat; 80 9 =/beat";
+    let queue = "0 8 -/q/a; 1 7 +/q/b +/q/c +/q/d; 1 8 -/q/b; 1 1 =/x; 2 8 -/q/c; 3 8 -/q/d";
     for (log, expected) in [
-        (&*format!("{large}; 9 1 -/job"), Some("1 Deleted /a 10")),
-        (&format!("{large}; 9 1 -/b/c -/b"), Some("2 Deleted /b 2")),
-        ("0 1 -/a/b/c; 0 2 =/x; 1 1 -/a/d", Some("1 Deleted /a 2")),
-        ("0 1 -/a; 5 1 e/lock; 9 1 -/lock", Some("1 Deleted /a 1")),
-        ("0 1 -/q/1; 1 2 +/q/2; 1 1 -/q/2", Some("3 Deleted /q/2 1")),
+        ("0 1 -/q/a -/q/b; 30 2 =/c/a; 31 2 =/c/b", "2-3 /c; 1-1 /q"),
         (
-            "0 1 =/a; 0 1 =/b; 0 1 =/zookeeper/config",
-            Some("2 DataChanged /b 1"),
+            "0 1 =/c/a; 9 2 =/c/b; 10 3 -/d; 13 3 -/e/f",
+            "4-4 /e/f; 1-3 /",
         ),
-        ("0 1 -/a; 9 2 +/a +/a/x -/a/x", Some("1 Deleted /a 1")),
-        ("0 1 +/a; 0 0 -/a", None),
+        (
+            "0 1 -/a/b -/a; 1 1 +/a; 1 1 +/a/b; 1 2 +/a/c; 9 1 +/a/d",
+            "1-3 /a",
+        ),
+        ("0 1 =/c/a =/c/b; 1 2 =/c/a =/c/b", "2-2 /c; 1-1 /c"),
+        ("0 1 =/c/a =/c/b; 1 2 =/c/a", "1-1 /c; 2-2 /c/a"),
+        ("0 1 =/c/a =/c/b; 601 2 =/c/a", "2-2 /c/a; 1-1 /c"),
+        (&format!("{beats}; 80 1 =/a; 81 9 =/beat"), "4-4 /a"),
+        (queue, "4-4 /x; 1-6 /q"),
+        ("0 1 -/a; 5 1 e/lock; 9 1 -/lock", "1-1 /a"),
+        ("0 1 -/a; 9 2 +/a; 9 2 =/a; 9 2 +/a/x -/a/x", "1-1 /a"),
+        ("0 1 +/a; 0 0 -/a; 0 1 =/zookeeper/config", ""),
     ] {
         let all = changes("/", log);
-        let found = LikelyMistake::find(&all, 0).map(|it| it.change);
-        assert_eq!(found.map(describe).as_deref(), expected, "{log}");
-    }
-}
-
-#[test]
-fn earlier_attempts_and_later_deletions_are_found() {
-    for (log, earlier, later) in [
-        ("0 1 -/a/1 -/a/2; 5 2 -/a/3 -/a", Some("1 Deleted /a 2"), 0),
-        ("0 1 -/a/1; 1 2 -/a/2; 2 3 -/a/3", Some("1 Deleted /a 2"), 0),
-        ("0 1 -/a/1; 590 2 -/b; 601 3 -/a", None, 0),
-        (
-            "0 1 -/0 -/1 -/2 -/3 -/4 -/5 -/6 -/7 -/8 -/9; 5 2 -/b",
-            None,
-            1,
-        ),
-    ] {
-        let all = changes("/", log);
-        let found = LikelyMistake::find(&all, 0).unwrap();
-        assert_eq!(found.earlier_deletions.map(describe).as_deref(), earlier);
-        assert_eq!(found.later_deletions, later, "{log}");
+        let found = incidents::find(&all, 0).into_iter().map(|it| {
+            format!(
+                "{}-{} {}",
+                it.start.zxid,
+                it.end.zxid,
+                ZnodePath::from_server(it.prefix)
+            )
+        });
+        assert_eq!(Vec::from_iter(found).join("; "), expected, "{log}");
     }
 }
