@@ -134,7 +134,13 @@ pub(crate) async fn request_error(
                 Kind::NotFound,
                 format!("znode {:?} not found in ensemble {name}", path.as_str()),
             )
-            .hint(command("ls", &parent));
+            .hint(command("ls", &parent))
+            .hint(
+                context.in_namespace(
+                    &command!("kubectl zk znode history {} {}", name, path)
+                        .purpose("to see whether it was deleted, and undo that"),
+                ),
+            );
         }
         (Code::NodeExists, _) => Some(format!("to change its data: {}", command("edit", path))),
         (Code::BadVersion, _) => Some(format!("to see its version: {}", command("stat", path))),

@@ -149,6 +149,7 @@ fn after_a_lost_connection_a_second_run_finishes() {
     $ rm zk /a -r --yes (exit 1)
     error: znode "/a" not found in ensemble zk
     hint: kubectl zk znode ls zk / -n default
+    hint: to see whether it was deleted, and undo that: kubectl zk znode history zk /a -n default
     "#);
     assert_eq!(zk.paths(), ["/b"]);
 }
