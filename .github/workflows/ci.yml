@@ -110,7 +110,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          # These are the oldest supported version (the feature `earliest` of k8s-openapi) and the newest.
+          # These are the oldest supported version (the feature `earliest` of k8s-openapi) and the newest
+          # that this kind release has. `make test-full` runs the newest Kubernetes.
           # Both images belong to the kind release in hack/kind.
           - kubernetes: '1.33'
             node: kindest/node:v1.33.12@sha256:3f5c8443c620245e4d355cfe09e96a91ead32ceaa569d3f1ca9edf0cb2fe2ff4
