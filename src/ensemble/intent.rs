@@ -304,6 +304,12 @@ impl Ensemble {
         self.property("admin.enableServer") != Some("false")
     }
 
+    /// Whether the whitelist lacks a word that changes need. Earlier versions accepted such values.
+    pub(crate) fn hides_required_words(&self) -> bool {
+        let whitelist = self.config.get(protection::WHITELIST);
+        whitelist.is_some_and(|it| setting::check_whitelist(protection::WHITELIST, it).is_err())
+    }
+
     /// Whether the data is lost when the pods are deleted.
     pub(crate) fn is_ephemeral(&self) -> bool {
         self.storage == Storage::Ephemeral

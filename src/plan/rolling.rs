@@ -43,6 +43,8 @@ pub(crate) struct Rollout<'a> {
     pub(crate) run: &'a Run,
     /// Whether an outdated pod has unwanted settings, so that it need not finish loading its data.
     pub(crate) changes_settings: bool,
+    /// Whether the change allows `mntr` again. Until then, each server's own report of its sync suffices.
+    pub(crate) restores_whitelist: bool,
 }
 
 /// The time after which an unready pod counts as stuck, in seconds. Allows for loading a large data
@@ -232,13 +234,14 @@ impl Rollout<'_> {
         if let Some(id) = self.seen.unconverged_members().into_iter().next() {
             return wait_for_server(self.seen, id, Reason::Unsynced);
         }
-        let Some(monitor) = answer.voting_followers().and(answer.monitor.as_ref()) else {
+        if answer.voting_followers().is_none() && !self.restores_whitelist {
             return Next::Refuse(Refusal::NoMonitor);
-        };
+        }
         if let Err(why) = self.seen.verify() {
             return Next::Wait(Reason::Quorum(why));
         }
-        if let Some(pending) = monitor.pending_syncs.filter(|count| 0 < *count) {
+        let pending = answer.monitor.as_ref().and_then(|it| it.pending_syncs);
+        if let Some(pending) = pending.filter(|count| 0 < *count) {
             return Next::Wait(Reason::Pending(pending));
         }
         if let Some(id) = self.unready(old) {

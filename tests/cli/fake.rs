@@ -120,6 +120,12 @@ impl World {
         ran.stdout
     }
 
+    /// Runs a command line that is quoted for a shell, with or without the program's name.
+    pub(crate) async fn typed(&self, line: &str) -> Outcome {
+        let words = shlex::split(line.trim_start_matches("kubectl zk ")).unwrap();
+        self.run_words(&words, |_| ()).await
+    }
+
     async fn run(&self, arguments: &str, prepare: impl Fn(&Capture)) -> Outcome {
         self.run_words(&arguments.split_whitespace().collect::<Vec<_>>(), prepare)
             .await

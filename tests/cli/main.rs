@@ -22,6 +22,7 @@ mod conventions;
 mod create;
 mod delete;
 mod disruption_budget;
+mod effective_settings;
 mod exec;
 mod fake;
 mod finding_ids;

@@ -1,5 +1,6 @@
 //! The syntax of `--jvm-flags`. `zkServer.sh` splits the flags at white space and does not interpret quotes.
 
+use crate::ensemble::intent::setting::is_invisible;
 use crate::ensemble::redact;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::ensemble::settings::servers::JVM_FLAGS;
@@ -45,7 +46,7 @@ pub(crate) fn check(flags: &str) -> Result<(), String> {
 }
 
 fn problem(word: &str) -> Option<String> {
-    if let Some(c) = word.chars().find(|c| c.is_whitespace() || c.is_control()) {
+    if let Some(c) = word.chars().find(|c| is_invisible(*c) || c.is_control()) {
         return Some(format!(
             "it contains the invisible character U+{:04X}; separate flags with plain spaces",
             u32::from(c)

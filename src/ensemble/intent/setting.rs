@@ -143,11 +143,28 @@ fn parse_line(line: &str) -> Result<(&str, &str), InvalidSetting> {
     Ok((key, value))
 }
 
+/// Matches the spaces that Java does not trim, and the characters without width.
+pub(super) fn is_invisible(c: char) -> bool {
+    c.is_whitespace() && !c.is_ascii()
+        || matches!(
+            c,
+            '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}'
+        )
+}
+
 /// Checks that a new setting has only characters that reach the server unchanged.
 pub(crate) fn check_characters(key: &str, value: &str) -> Result<(), String> {
     if let Some(c) = key.chars().find(|c| !c.is_ascii() || *c == '=') {
         return Err(format!(
             "the key {key:?} contains the character U+{:04X}, which no key can have; remove it, or type the key again",
+            u32::from(c)
+        ));
+    }
+    let is_read = is_known(key);
+    if let Some(c) = value.trim().chars().find(|c| is_read && is_invisible(*c)) {
+        return Err(format!(
+            "the value of {key} contains the invisible character U+{:04X}, which ZooKeeper \
+             would take for part of it; type the value again",
             u32::from(c)
         ));
     }
@@ -250,9 +267,9 @@ fn find_fixed_key(key: &str) -> Option<&'static (&'static str, &'static str)> {
 /// in sync.
 const REQUIRED_COMMANDS: [&str; 3] = ["srvr", "mntr", "conf"];
 
-fn check_whitelist(key: &str, value: &str) -> Result<(), InvalidSetting> {
+pub(super) fn check_whitelist(key: &str, value: &str) -> Result<(), InvalidSetting> {
     let bare = key.strip_prefix("zookeeper.").unwrap_or(key);
-    let words: Vec<&str> = value.split(',').map(str::trim).collect();
+    let words: Vec<&str> = value.split(',').map(str::trim_ascii).collect();
     let lacks = |word: &str| !words.contains(&word) && !words.contains(&"*");
     let missing: Vec<&'static str> = REQUIRED_COMMANDS
         .into_iter()

@@ -44,6 +44,7 @@ pub(crate) fn next(pass: &Pass, old: &OldDisks, seen: &Observed, run: &Run) -> N
         targets: Targets::All.ids(seen),
         run,
         changes_settings: true,
+        restores_whitelist: false,
     };
     let is_move_announced = seen
         .change

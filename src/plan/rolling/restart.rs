@@ -40,6 +40,7 @@ pub(crate) fn next(targets: &Targets, seen: &Observed, run: &Run) -> Next {
         targets: targets.ids(seen),
         run,
         changes_settings: false,
+        restores_whitelist: false,
     };
     let refused = observation_refusal(seen).map(Next::Refuse);
     refused

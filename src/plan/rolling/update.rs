@@ -116,6 +116,7 @@ fn decide(changes: &Changes, canaries: &CanaryPlan, seen: &Observed, run: &Run) 
         targets: targets(changes, seen),
         run,
         changes_settings: true,
+        restores_whitelist: restores_whitelist(changes, seen),
     };
     let rolls = !changes.templates.is_empty() || roll.outdated().next().is_some();
     let begins = |run: &Run| !run.acted && (rolls || !changes.intent.is_empty());
@@ -151,6 +152,12 @@ fn decide(changes: &Changes, canaries: &CanaryPlan, seen: &Observed, run: &Run) 
         })
         .or_else(|| restate_client_addresses(seen))
         .unwrap_or(Next::Done)
+}
+
+fn restores_whitelist(changes: &Changes, seen: &Observed) -> bool {
+    let hides = |it: Option<&Ensemble>| it.is_some_and(Ensemble::hides_required_words);
+    (hides(changes.have.as_deref()) || hides(seen.intent_before_update()))
+        && !hides(changes.desired.as_deref())
 }
 
 /// An update may be what lets an unfinished scale go on. The scale must end first if the rollout
