@@ -5,6 +5,7 @@ mod admitted_clients;
 pub(crate) mod harmful_settings;
 pub(crate) mod heap;
 pub(crate) mod image;
+pub(crate) mod ineffective_settings;
 pub(crate) mod init_limit;
 pub(crate) mod jvm_flags;
 pub(crate) mod kept_config;

@@ -6,6 +6,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::harmful_settings;
+use crate::ensemble::intent::ineffective_settings;
 use crate::ensemble::intent::jvm_flags;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::setting;
@@ -101,12 +102,14 @@ impl UpdateFlags {
         // A value that an earlier version accepted must not block an unrelated change.
         harmful_settings::check(&before, &desired).map_err(usage_error)?;
         if sets {
-            setting::check_consistency(&desired.config, &desired.jvm_flags).map_err(usage_error)?;
+            setting::check_consistency(&desired.effective_config(), &desired.jvm_flags)
+                .map_err(usage_error)?;
         }
         if heap {
             desired.check_jvm_heap().map_err(usage_error)?;
         }
         desired.inherit_init_limit(&before);
+        ineffective_settings::check(&before, &desired).map_err(usage_error)?;
         Ok(desired)
     }
 

@@ -59,3 +59,63 @@ async fn an_update_restores_a_whitelist_that_hides_mntr() {
         .await
         .succeeded();
 }
+
+#[tokio::test(start_paused = true)]
+async fn what_would_not_take_effect_is_refused() {
+    let world = created("").await;
+    for (flags, why) in [
+        ("--config admin.enableServer=FALSE", "in lower case"),
+        ("--config extendedTypesEnabled=yes", "use true or false"),
+        ("--jvm-flags=-Dzookeeper.audit.enable", "use true or false"),
+        ("--config snapCount=010000", "leading zero"),
+        ("--jvm-flags=-Djute.maxbuffer=04194304", "leading zero"),
+        ("--config snapSizeLimitInKb=1g", "without a unit"),
+        (
+            "--config snapshot.compression.method=gzip",
+            "use gz, snappy",
+        ),
+        ("--config autopurge.snapRetainCount=1", "use 3 or more"),
+        (
+            "--config autoPurgeSnapRetainCount=5",
+            "autopurge.snapRetainCount",
+        ),
+        ("--config ZOO_TICK_TIME=3000", "write tickTime"),
+        ("--config zookeeper.snapCount=5000", "write snapCount"),
+        (
+            "--jvm-flags=-Dzookeeper.maxClientCnxns=100",
+            "only from zoo.cfg",
+        ),
+        (
+            "--jvm-flags=-Dzookeeper.admin.enableServer=false",
+            "zoo.cfg overrides it",
+        ),
+        ("--jvm-flags=-XX:MaxRAMPercentage=70", "use --heap"),
+        ("--jvm-flags=-Xmx128m --heap 300Mi", "a heap of 128Mi"),
+        ("--config tickTime=2", "counts milliseconds"),
+        (
+            "--config minSessionTimeout=4 --config maxSessionTimeout=60",
+            "sessions keep expiring",
+        ),
+    ] {
+        assert_invalid(&world, flags, why).await;
+    }
+    world
+        .zk("update zk --dry-run --config minSessionTimeout=60000")
+        .await
+        .succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stored_ineffective_value_blocks_no_other_change() {
+    let world = created("--config audit.enable=true").await;
+    store_setting(
+        &world,
+        r#""audit.enable": "true""#,
+        r#""audit.enable": "on""#,
+    );
+    let updated = world.zk("update zk --cpu 1 --yes").await;
+    assert!(
+        updated.succeeded().stderr.contains("use true or false"),
+        "{updated}"
+    );
+}

@@ -80,10 +80,12 @@ fn problem(word: &str) -> Option<String> {
         .find_map(|it| size.strip_prefix(it))
     {
         Some(hex) => i32::from_str_radix(hex, 16),
+        // Java would read an octal number.
+        None if size.starts_with('0') => Ok(0),
         None => size.parse(),
     };
     (!bytes.is_ok_and(i32::is_positive)).then(|| {
-        "ZooKeeper needs a number of bytes below 2 GiB, without a unit; for 4 MiB, use \
+        "ZooKeeper needs a number of bytes below 2 GiB, without a unit or a leading zero; for 4 MiB, use \
          -Djute.maxbuffer=4194304"
             .to_owned()
     })

@@ -124,7 +124,7 @@ pub(crate) fn is_known(key: &str) -> bool {
             .any(|begins| key.starts_with(begins))
 }
 
-fn known_keys() -> impl Iterator<Item = &'static str> {
+pub(super) fn known_keys() -> impl Iterator<Item = &'static str> {
     DEFAULTS
         .iter()
         .map(|(key, _)| *key)

@@ -4,8 +4,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
 use crate::ensemble::Version;
 use crate::ensemble::advisories;
-use crate::ensemble::intent::heap;
 use crate::ensemble::intent::image;
+use crate::ensemble::intent::ineffective_settings;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::pod_template::SERVER;
 use crate::ensemble::intent::setting;
@@ -18,7 +18,6 @@ use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::settings::servers::CPU_LIMIT;
 use crate::ensemble::settings::servers::DEFAULT_IMAGE;
 use crate::ensemble::settings::servers::EPHEMERAL;
-use crate::ensemble::settings::servers::HEAP;
 use crate::ensemble::settings::servers::LOG_LEVEL;
 
 /// Says so if the servers' settings require a login of a scheme that refuses nobody.
@@ -103,12 +102,7 @@ impl Ensemble {
                 advisories::first_fixed(version)
             ));
         }
-        for flag in heap::ineffective_flags(&self.jvm_flags) {
-            advice.push(format!(
-                "{flag} has no effect: the servers are started with -Xmx{}m; use {HEAP}",
-                self.heap_mebibytes()
-            ));
-        }
+        advice.extend(ineffective_settings::find(self));
         for key in self.config.keys().filter(|key| !setting::is_known(key)) {
             advice.push(format!(
                 "ZooKeeper 3.9 documents no setting {key}: it will be set as the system property \
@@ -129,13 +123,6 @@ impl Ensemble {
     /// Returns warnings about values that work in other charts, and do nothing here.
     fn ineffective_values(&self) -> Vec<String> {
         let mut advice = Vec::new();
-        for property in ["console.threshold", "root.logger"] {
-            if self.property(property).is_some() && !self.jvm_flags.contains("-Dlogback.") {
-                advice.push(format!(
-                    "zookeeper.{property} has no effect: use {LOG_LEVEL}"
-                ));
-            }
-        }
         if self.log_level.is_some() && self.jvm_flags.contains(OWN_FILE) {
             advice.push(format!(
                 "{LOG_LEVEL} has no effect unless the file of {OWN_FILE} reads ZK_LOG_LEVEL"

@@ -11,6 +11,7 @@ use crate::ensemble::certificate::client_secret::MAX_DAYS;
 use crate::ensemble::chroot::Chroot;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::harmful_settings;
+use crate::ensemble::intent::ineffective_settings;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::notation::Notation;
 use crate::ensemble::settings;
@@ -62,6 +63,7 @@ impl Spec {
             .map_or(base.service.kind, Into::into);
         base.metrics_disabled &= self.monitoring.is_none();
         base.jvm_flags = self.get(JVM_FLAGS).unwrap_or(base.jvm_flags);
+        base.heap.clone_from(&flags.change.heap);
         if let Some(template) = self.get(POD_TEMPLATE).filter(|it| *it != json!({})) {
             let template = pod_template::parse(template);
             base.pod_template =
@@ -104,7 +106,9 @@ pub(crate) fn check_new_settings(
             "correct its indentation, so that it becomes spec.{field}"
         )));
     }
-    harmful_settings::check(current.unwrap_or(&new), desired).map_err(|why| {
+    let old = current.unwrap_or(&new);
+    ineffective_settings::check(old, desired).map_err(|why| Error::new(Kind::Usage, why))?;
+    harmful_settings::check(old, desired).map_err(|why| {
         Error::new(Kind::Usage, why).hint(format!(
             "remove it from spec.config or spec.jvmFlags of ensemble {}",
             desired.name

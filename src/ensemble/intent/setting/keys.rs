@@ -152,6 +152,57 @@ pub(crate) const BOOLEAN_KEYS: &[&str] = &[
     "syncEnabled",
 ];
 
+/// System properties for which every value but `true` means `false`.
+pub(crate) const BOOLEAN_PROPERTIES: &str = "
+    IPAuthenticationProvider.usexforwardedfor admin.forceHttps admin.needClientAuth
+    admin.portUnification admin.restore.enabled admin.snapshot.enabled allowSaslFailedClients
+    audit.enable client.certReload client.portUnification clientTcpKeepAlive
+    closeSessionTxn.enabled connection_throttle_weight_enabled digest.enabled emulate353TTLNodes
+    enableEagerACLCheck enforce.auth.enabled enforceQuota extendedTypesEnabled fips-mode
+    follower.skipLearnerRequestToNextProcessor forceSnapshotSync jmx.log4j.disable
+    kerberos.canonicalizeHostNames kerberos.removeHostFromPrincipal
+    kerberos.removeRealmFromPrincipal leader.closeSocketAsync learner.asyncSending
+    learner.closeSocketAsync messageTracker.Enabled netty.advancedFlowControl.enabled
+    netty.server.earlyDropSecureConnectionHandshakes observer.syncEnabled pathStats.enabled
+    request_stale_connection_check request_stale_latency_check request_throttle_drop_stale
+    serializeLastProcessedZxid.enabled sessionRequireClientSASLAuth tcpKeepAlive
+";
+
+/// System properties that ZooKeeper reads with `Integer.getInteger`, or that count milliseconds or KiB.
+pub(crate) const NUMERIC_PROPERTIES: &str = "
+    admin.idleTimeout bitHashCacheSize cnxTimeout commitProcessor.maxCommitBatchSize
+    commitProcessor.maxReadBatchSize commitProcessor.numWorkerThreads
+    commitProcessor.shutdownTimeout connection_throttle_fill_count connection_throttle_fill_time
+    connection_throttle_freeze_time connection_throttle_tokens fastleader.maxNotificationInterval
+    fastleader.minNotificationInterval flushDelay fsync.warningthresholdms globalOutstandingLimit
+    intBufferStartingSizeBytes jute.maxbuffer.extrasize largeRequestMaxBytes largeRequestThreshold
+    leader.maxConcurrentDiffSyncs leader.maxConcurrentSnapSyncs leader.maxTimeToWaitForEpoch
+    leaderConnectDelayDuringRetryMs maxBatchSize maxCnxns maxGetChildrenResponseCacheSize
+    maxResponseCacheSize maxWriteQueuePollTime netty.server.outstandingHandshake.limit
+    nio.directBufferBytes nio.numSelectorThreads nio.numWorkerThreads nio.sessionlessCnxnTimeout
+    observer.election.DelayMs observer.reconnectDelayMs observerMaster.sizeLimit
+    request_throttle_max_requests request_throttle_stall_time snapCount snapSizeLimitInKb
+    throttled_op_wait_time txnLogSizeLimitInKb watcherCleanIntervalInSeconds
+    watcherCleanThreadsNum watcherCleanThreshold
+";
+
+/// Settings whose lower values ZooKeeper replaces with this minimum.
+pub(crate) const RAISED_KEYS: &[(&str, i64)] = &[
+    ("autopurge.snapRetainCount", 3),
+    ("commitLogCount", 500),
+    ("snapCount", 2),
+];
+
+/// Keys that `QuorumPeerConfig` reads itself, so that a system property of their name has no effect.
+pub(crate) const FILE_ONLY_KEYS: &str = "
+    autopurge.purgeInterval autopurge.snapRetainCount clientPortListenBacklog
+    connectToLearnerMasterLimit initLimit jvm.pause.monitor localSessionsEnabled
+    localSessionsUpgradingEnabled maxClientCnxns maxSessionTimeout minSessionTimeout
+    observerMasterPort portUnification quorum.auth.enableSasl quorum.auth.learnerRequireSasl
+    quorum.auth.serverRequireSasl secureClientPort sslQuorum sslQuorumReloadCertFiles syncEnabled
+    syncLimit tickTime
+";
+
 /// Settings and their prerequisites, without which servers cannot start or connect to each other
 /// (administrator's guide: "Encryption").
 pub(crate) const PREREQUISITES: &[(&str, &[&str])] = &[

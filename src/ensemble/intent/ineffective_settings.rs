@@ -1,0 +1,175 @@
+//! Finds the settings that another overrides, that the servers ignore or read differently, or with
+//! which no session can live. New ones are refused, and `check` reports those that are stored.
+
+use std::time::Duration;
+
+use crate::ensemble::intent::Ensemble;
+use crate::ensemble::intent::heap;
+use crate::ensemble::intent::init_limit::INIT_LIMIT;
+use crate::ensemble::intent::setting;
+use crate::ensemble::intent::setting::keys;
+use crate::ensemble::log_lines::OWN_FILE;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::HEAP;
+use crate::ensemble::settings::servers::JVM_FLAGS;
+use crate::ensemble::settings::servers::LOG_LEVEL;
+
+/// The keys that decide how long servers and sessions wait.
+pub(crate) const TIMING_KEYS: [&str; 5] = [
+    "tickTime",
+    "syncLimit",
+    INIT_LIMIT,
+    "minSessionTimeout",
+    MAX_SESSION,
+];
+
+const MAX_SESSION: &str = "maxSessionTimeout";
+
+/// An ordinary garbage collection or disk sync can outlast a shorter limit.
+const MIN_SERVER_TIMEOUT: Duration = Duration::from_millis(200);
+
+/// A client pings after a third of its timeout, and needs another third to find a new server.
+const MIN_SESSION_MILLIS: u64 = 1000;
+
+/// Refuses what `new` has, unless `old` has it already.
+pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
+    let known = find(old);
+    let added = find(new).into_iter().find(|it| !known.contains(it));
+    added.map_or(Ok(()), Err)
+}
+
+/// Describes each such setting, and what to do instead.
+pub(super) fn find(settings: &Ensemble) -> Vec<String> {
+    let properties = settings.jvm_flags.split_whitespace().filter_map(|flag| {
+        let property = flag.strip_prefix("-Dzookeeper.")?;
+        Some(property.split_once('=').unwrap_or((property, "")))
+    });
+    let entries = settings
+        .config
+        .iter()
+        .map(|(key, value)| (key.as_str(), value.as_str()));
+    let values = entries.chain(properties.clone());
+    let mut all = Vec::from_iter(values.filter_map(|(key, value)| misread(key, value)));
+    all.extend(
+        settings
+            .config
+            .keys()
+            .filter_map(|key| foreign_spelling(key)),
+    );
+    all.extend(properties.filter_map(|(key, value)| ignored_property(settings, key, value)));
+    all.extend(heap::ineffective_flags(&settings.jvm_flags).map(|flag| {
+        format!("{flag} has no effect, because the servers are started with -Xmx: use {HEAP}")
+    }));
+    all.extend(overridden_heap(settings));
+    all.extend(settings.timing_problem());
+    all
+}
+
+/// ZooKeeper silently takes its default, or `false`, for a system property that it cannot parse.
+fn misread(key: &str, value: &str) -> Option<String> {
+    let is_in = |table: &str| table.split_whitespace().any(|it| it == key);
+    let is_any = |values: &[&str]| values.iter().any(|it| it.eq_ignore_ascii_case(value));
+    let least = keys::RAISED_KEYS
+        .iter()
+        .find(|it| it.0 == key)
+        .map(|it| it.1);
+    let wanted = match key {
+        "admin.enableServer" if value != "false" && !is_any(&["true"]) => {
+            "true or false, in lower case"
+        }
+        "leaderServes" if !is_any(&["yes", "true"]) => "yes",
+        "snapshot.compression.method" if !is_any(&["gz", "snappy", ""]) => "gz, snappy or empty",
+        "snapshotSizeFactor" if value.parse::<f64>().is_err() => "a number, such as 0.33",
+        _ if is_in(keys::BOOLEAN_PROPERTIES) && !is_any(&["true", "false"]) => "true or false",
+        _ if is_in(keys::NUMERIC_PROPERTIES) && !is_plain_number(value) => {
+            "a whole number below 2147483648, without a unit or a leading zero"
+        }
+        _ => &format!(
+            "{} or more",
+            least.filter(|it| value.parse::<i64>().is_ok_and(|number| number < *it))?
+        ),
+    };
+    Some(format!(
+        "ZooKeeper does not take {value:?} for {key} as it is written: use {wanted}"
+    ))
+}
+
+/// `Integer.getInteger` reads a leading zero as the start of an octal number.
+fn is_plain_number(text: &str) -> bool {
+    match text.strip_prefix("0x") {
+        Some(digits) => i32::from_str_radix(digits, 16).is_ok(),
+        None => text
+            .parse::<i32>()
+            .is_ok_and(|it| it == 0 || !text.starts_with('0')),
+    }
+}
+
+/// Recognises the keys of other charts and images, such as `autoPurgePurgeInterval` and `ZOO_TICK_TIME`.
+fn foreign_spelling(key: &str) -> Option<String> {
+    let letters = |key: &str| key.to_ascii_lowercase().replace(['.', '_', '-'], "");
+    let given = letters(key);
+    let bare = ["zookeeper", "zoo", "zk"]
+        .iter()
+        .find_map(|it| given.strip_prefix(it));
+    let mut known = setting::known_keys().filter(|_| !setting::is_known(key));
+    let known = known.find(|it| letters(it) == bare.unwrap_or(&given))?;
+    Some(format!("ZooKeeper ignores the key {key}: write {known}"))
+}
+
+fn ignored_property(settings: &Ensemble, key: &str, value: &str) -> Option<String> {
+    let flag = format!("-Dzookeeper.{key} has no effect");
+    if ["console.threshold", "root.logger"].contains(&key) && !settings.jvm_flags.contains(OWN_FILE)
+    {
+        return Some(format!("{flag}: use {LOG_LEVEL}"));
+    }
+    let is_of_file = keys::FILE_ONLY_KEYS.split_whitespace().any(|it| it == key)
+        || key.starts_with("metricsProvider.");
+    let why = match settings.effective_config().get(key) {
+        _ if is_of_file => "ZooKeeper reads that key only from zoo.cfg",
+        Some(other) if other != value => "zoo.cfg overrides it",
+        _ => return None,
+    };
+    Some(format!(
+        "{flag}, because {why}: remove it from {JVM_FLAGS}, and set {key} with {CONFIG}"
+    ))
+}
+
+fn overridden_heap(settings: &Ensemble) -> Option<String> {
+    let (asked, used) = (
+        settings.heap.as_ref()?,
+        heap::max_from_flags(&settings.jvm_flags)?,
+    );
+    (asked.mebibytes() != used).then(|| {
+        format!(
+            "{} has no effect, because {JVM_FLAGS} sets a heap of {used}Mi: remove one of the two",
+            HEAP.set(asked)
+        )
+    })
+}
+
+impl Ensemble {
+    /// Says so if the servers cannot keep their leader, or their clients their sessions.
+    pub(crate) fn timing_problem(&self) -> Option<String> {
+        let tick = self.positive_setting("tickTime");
+        let session = self
+            .effective_config()
+            .get(MAX_SESSION)
+            .and_then(|it| it.parse().ok());
+        let session: u64 = session.unwrap_or(20 * tick);
+        let is_short = |key: &&str| self.time_of(key) < MIN_SERVER_TIMEOUT;
+        if let Some(key) = ["syncLimit", INIT_LIMIT].into_iter().find(is_short) {
+            return Some(format!(
+                "{key} times tickTime is {} ms, so the servers keep losing their leader: tickTime \
+                 counts milliseconds, and the product must be {} or more",
+                self.time_of(key).as_millis(),
+                MIN_SERVER_TIMEOUT.as_millis()
+            ));
+        }
+        (session < MIN_SESSION_MILLIS).then(|| {
+            format!(
+                "{MAX_SESSION} is {session} ms, so sessions keep expiring: it counts milliseconds, \
+                 and must be {MIN_SESSION_MILLIS} or more"
+            )
+        })
+    }
+}
