@@ -119,3 +119,14 @@ async fn a_stored_ineffective_value_blocks_no_other_change() {
         "{updated}"
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn settings_that_no_claim_can_hold_are_refused() {
+    let flags = ["a", "b", "c"].map(|key| format!("--pod-annotation {key}={}", "x".repeat(86_000)));
+    assert_invalid(
+        &created("").await,
+        &flags.join(" "),
+        "annotations can hold 256000",
+    )
+    .await;
+}

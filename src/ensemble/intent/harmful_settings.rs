@@ -4,9 +4,13 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::intent::warnings::ineffective_login;
 use crate::ensemble::settings::access::REQUIRE_AUTH;
+use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::ensemble::settings::servers::CONFIG;
 
 const ENFORCES: &str = "enforce.auth.enabled";
+
+/// The API server allows 256 KiB, and controllers add annotations of their own.
+const MAX_ANNOTATION_BYTES: usize = 250 << 10;
 
 /// A key, the test for a harmful value, and the reason.
 type Rule = (&'static str, fn(&str) -> bool, &'static str);
@@ -117,5 +121,21 @@ pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
             ));
         }
     }
+    let size = annotation_bytes(new);
+    if MAX_ANNOTATION_BYTES.max(annotation_bytes(old)) < size {
+        return Err(format!(
+            "the settings have {size} bytes, and a claim's annotations can hold \
+             {MAX_ANNOTATION_BYTES}: put long values into a ConfigMap, and refer to it in {POD_TEMPLATE}"
+        ));
+    }
     Ok(())
+}
+
+/// Each claim has a copy of the settings, beside the user's own annotations.
+fn annotation_bytes(settings: &Ensemble) -> usize {
+    let own = settings
+        .annotations
+        .iter()
+        .map(|(key, value)| key.len() + value.len());
+    serde_json::to_string(settings).map_or(0, |it| it.len()) + own.sum::<usize>()
 }
