@@ -130,3 +130,28 @@ async fn settings_that_no_claim_can_hold_are_refused() {
     )
     .await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_mount_in_the_images_folder_is_named_unless_a_flag_uses_it() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let template = "spec:\n  volumes: [{name: own, emptyDir: {}}]\n  containers:\n  - name: zookeeper\n    \
+                    volumeMounts: [{name: own, mountPath: /conf/logback.xml}]\n";
+    std::fs::write(&file, template).unwrap();
+    for (flag, warns) in [
+        ("-Xss1m", true),
+        ("-Dlogback.configurationFile=/conf/logback.xml", false),
+    ] {
+        let line = format!(
+            "create zk --pod-template {} --jvm-flags={flag}",
+            file.path().display()
+        );
+        let said = World::default().zk(&line).await;
+        assert_eq!(
+            said.succeeded()
+                .stderr
+                .contains("read nothing from /conf/logback.xml"),
+            warns,
+            "{said}"
+        );
+    }
+}

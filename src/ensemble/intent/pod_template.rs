@@ -154,6 +154,18 @@ impl PodTemplate {
         all.filter_map(|(key, value)| Some((key, value.as_str()?)))
     }
 
+    /// Returns the paths at which the template mounts volumes in the server's container.
+    pub(super) fn server_mounts(&self) -> impl Iterator<Item = &str> {
+        let containers = self.0["spec"]["containers"]
+            .as_array()
+            .into_iter()
+            .flatten();
+        let mounts = containers
+            .filter(|it| it["name"] == SERVER)
+            .filter_map(|it| it["volumeMounts"].as_array());
+        mounts.flatten().filter_map(|it| it["mountPath"].as_str())
+    }
+
     /// Merges these additions into `template`. `container` is the name of the server container.
     pub(crate) fn over(&self, mut template: Value, container: &str) -> Value {
         let mut more = self.0.clone();

@@ -14,11 +14,14 @@ use crate::ensemble::redact;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::access::EXTERNAL_TRAFFIC_POLICY;
 use crate::ensemble::settings::access::NODE_PORTS;
+use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::settings::servers::CPU_LIMIT;
 use crate::ensemble::settings::servers::DEFAULT_IMAGE;
 use crate::ensemble::settings::servers::EPHEMERAL;
+use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::ensemble::settings::servers::LOG_LEVEL;
+use crate::ensemble::znode_path::is_below;
 
 /// Says so if the servers' settings require a login of a scheme that refuses nobody.
 pub(crate) fn ineffective_login<'a>(property: impl Fn(&str) -> Option<&'a str>) -> Option<String> {
@@ -127,6 +130,23 @@ impl Ensemble {
             advice.push(format!(
                 "{LOG_LEVEL} has no effect unless the file of {OWN_FILE} reads ZK_LOG_LEVEL"
             ));
+        }
+        for path in self
+            .pod_template
+            .iter()
+            .flat_map(PodTemplate::server_mounts)
+        {
+            let is_named = self
+                .config
+                .values()
+                .chain([&self.jvm_flags])
+                .any(|it| it.contains(path));
+            if is_below(path, "/conf") && !is_named {
+                advice.push(format!(
+                    "the servers read nothing from {path}: use {CONFIG} for zoo.cfg, and name a \
+                     logging configuration with {OWN_FILE} in {JVM_FLAGS}"
+                ));
+            }
         }
         let own = self
             .pod_annotations
