@@ -6,7 +6,6 @@ use crate::ensemble::intent::safeguards::HEAP_PER_EXTRA_SIZE;
 use crate::ensemble::intent::safeguards::MAX_EXTRA_SIZE;
 use crate::ensemble::max_buffer_errors::raise_limit;
 use crate::ensemble::setting_change::SettingChange;
-use crate::ensemble::settings::servers::HEAP;
 use crate::ensemble::settings::servers::MEMORY;
 
 /// How many times a transaction fits into the limit that is advised for it.
@@ -15,18 +14,14 @@ const HEADROOM: u64 = 3;
 /// Returns the change with which the servers can read a transaction of `length` bytes. More memory is
 /// preferred, because a higher `jute.maxbuffer` also admits larger requests.
 pub(crate) fn make_readable(ensemble: &Ensemble, length: u32) -> SettingChange {
-    let heap = heap_to_read(length.into()).max(2 * ensemble.heap_mebibytes());
+    let heap = heap_to_read(length.into()).max(2 * ensemble.effective_heap_mebibytes());
     if !ensemble.reads_more_with_more_memory() || MAX_EXTRA_SIZE < HEADROOM * u64::from(length) {
         return raise_limit(&ensemble.jvm_flags, length);
     }
     let memory = Quantity::from_mebibytes((heap * 10 / 6 + 1023) / 1024 * 1024);
-    let own_heap = ensemble
-        .heap
-        .as_ref()
-        .map(|_| HEAP.set(Quantity::from_mebibytes(heap)));
     MEMORY
         .set(memory.max(ensemble.memory.clone()))
-        .and(own_heap)
+        .and(ensemble.set_stated_heap(heap))
         .urgent()
 }
 

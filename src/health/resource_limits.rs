@@ -5,7 +5,6 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::heap;
 use crate::ensemble::notation::Consent::ForceConflicts;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Pod;
@@ -13,7 +12,6 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings::servers::CPU_LIMIT;
-use crate::ensemble::settings::servers::HEAP;
 use crate::ensemble::settings::servers::MEMORY;
 
 /// The lowest usable CPU limit, in millicores. A server needs over a second of CPU time to start.
@@ -98,7 +96,7 @@ pub(super) fn oom_fix(pod: &Pod, seen: &Observed) -> Option<String> {
 }
 
 /// Returns the command that doubles the heap and the highest memory limit. Returns `None` during an
-/// unfinished update, if JVM flags set the heap, or if admission already withholds memory.
+/// unfinished update, or if admission already withholds memory.
 pub(super) fn raise_memory_command(seen: &Observed) -> Option<String> {
     Some(seen.advice(&more_memory(seen).filter(|_| !seen.updating)?))
 }
@@ -116,12 +114,10 @@ pub(crate) fn more_memory(seen: &Observed) -> Option<SettingChange> {
     let pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let limits = pods.filter_map(|pod| pod.memory_limit.as_ref());
     let most = limits.fold(&ensemble.memory, Ord::max);
-    let twice = |size: &Quantity| Quantity::from_mebibytes(2 * size.mebibytes());
-    let heap = ensemble.heap.as_ref();
-    let heap = heap.map(|it| HEAP.set(twice(it)));
+    let heap = ensemble.set_stated_heap(2 * ensemble.effective_heap_mebibytes());
     let force = has_resource_drift(seen).then_some(ForceConflicts);
-    Some(MEMORY.set(twice(most)).and(heap).with(force).urgent())
-        .filter(|_| heap::max_from_flags(&ensemble.jvm_flags).is_none())
+    let memory = MEMORY.set(Quantity::from_mebibytes(2 * most.mebibytes()));
+    Some(memory.and(heap).with(force).urgent())
 }
 
 /// Says how to make the change. Returns `None` during an unfinished update.

@@ -2,12 +2,13 @@
 
 use kubectl_zk::testing::Exit;
 
+use crate::check::overload::result;
 use crate::fake::World;
 use crate::security::created;
 
 async fn assert_invalid(world: &World, flags: &str, why: &str) {
     world.api.reset();
-    let said = world.zk(&format!("update zk --yes {flags}")).await;
+    let said = world.typed(&format!("update zk --yes {flags}")).await;
     assert!(
         said.exit == Exit::Usage && said.stderr.contains(why),
         "{flags}: {said}"
@@ -113,10 +114,11 @@ async fn a_stored_ineffective_value_blocks_no_other_change() {
         r#""audit.enable": "true""#,
         r#""audit.enable": "on""#,
     );
-    let updated = world.zk("update zk --cpu 1 --yes").await;
+    world.zk("update zk --cpu 1 --yes").await.succeeded();
+    let found = result(&world, "unwise-settings").await;
     assert!(
-        updated.succeeded().stderr.contains("use true or false"),
-        "{updated}"
+        found["message"].to_string().contains("use true or false"),
+        "{found}"
     );
 }
 
@@ -154,4 +156,21 @@ async fn a_mount_in_the_images_folder_is_named_unless_a_flag_uses_it() {
             "{said}"
         );
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_cure_of_a_full_heap_raises_the_flag_that_sets_it() {
+    let world = created("").await;
+    world
+        .typed("update zk --jvm-flags='-Xmx128m -Xss1m'")
+        .await
+        .succeeded();
+    world.servers.respond_with(
+        "zk_approximate_data_size\t",
+        "zk_approximate_data_size\t60000".to_owned(),
+    );
+    let found = result(&world, "filling-heap").await;
+    let fix = found["fix"].as_str().unwrap_or_default();
+    assert!(fix.contains("'-Xss1m -Xmx256m'"), "{found}");
+    world.typed(fix).await.succeeded();
 }

@@ -79,6 +79,13 @@ pub(crate) fn without_maximum(flags: &str) -> String {
     others.collect::<Vec<&str>>().join(" ")
 }
 
+/// Replaces the flags that set the maximum by one for `mebibytes`.
+pub(crate) fn with_maximum(flags: &str, mebibytes: i128) -> String {
+    format!("{} -Xmx{mebibytes}m", without_maximum(flags))
+        .trim_start()
+        .to_owned()
+}
+
 /// Returns the flags that have no effect because `--heap` sets the maximum.
 pub(crate) fn ineffective_flags(flags: &str) -> impl Iterator<Item = &str> {
     let has_none = |flag: &str| RAM_RATIO_FLAGS.iter().any(|known| flag.starts_with(known));

@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 
 use crate::ensemble::intent::Ensemble;
-use crate::ensemble::intent::heap;
 use crate::ensemble::max_buffer_errors;
 
 /// What a record on disk or from another server may have beyond `jute.maxbuffer`.
@@ -49,7 +48,7 @@ impl Ensemble {
 
     /// Whether more memory lets the servers read a longer record.
     pub(crate) fn reads_more_with_more_memory(&self) -> bool {
-        self.derived_extra_size().is_some() && heap::max_from_flags(&self.jvm_flags).is_none()
+        self.derived_extra_size().is_some()
     }
 
     /// Adds the safeguards to these `zoo.cfg` settings, except where the user has chosen a value.

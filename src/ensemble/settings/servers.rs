@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use crate::ensemble::intent::Ensemble;
+use crate::ensemble::intent::heap;
 use crate::ensemble::intent::quantity::Quantity;
 use crate::ensemble::notation::Name;
 use crate::ensemble::redact;
@@ -230,6 +231,19 @@ pub(crate) fn set_jvm_flags(flags: &str) -> SettingChange {
 }
 
 impl Ensemble {
+    /// Changes the settings that state the heap. It is empty if the heap follows the memory.
+    pub(crate) fn set_stated_heap(&self, mebibytes: i128) -> SettingChange {
+        let flags = heap::max_from_flags(&self.jvm_flags)
+            .map(|_| heap::with_maximum(&self.jvm_flags, mebibytes));
+        let own = self
+            .heap
+            .as_ref()
+            .map(|_| HEAP.set(Quantity::from_mebibytes(mebibytes)));
+        own.into_iter()
+            .chain(flags.map(|it| set_jvm_flags(&it)))
+            .collect()
+    }
+
     /// Java's heap in MiB.
     pub(crate) fn heap_mebibytes(&self) -> i128 {
         match &self.heap {

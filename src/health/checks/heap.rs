@@ -79,14 +79,16 @@ fn fit_heap_command(seen: &Observed, ensemble: &Ensemble, limit: &Quantity) -> O
     let admitted = Ensemble {
         memory: limit.clone(),
         heap: None,
+        jvm_flags: heap::without_maximum(&ensemble.jvm_flags),
         ..ensemble.clone()
     };
     let size = admitted.heap_mebibytes();
     let works = admitted.validate().is_ok()
         && admitted.check_jvm_heap().is_ok()
-        && heap::max_from_flags(&ensemble.jvm_flags).is_none()
         && data_and_heap(seen).is_some_and(|(data, _)| HEAP_PER_DATA * i128::from(data) < size);
-    update_advice(seen, HEAP.set(format!("{size}Mi")).urgent()).filter(|_| works)
+    let change = Some(ensemble.set_stated_heap(size)).filter(|it| !it.is_empty());
+    let change = change.unwrap_or_else(|| HEAP.set(format!("{size}Mi")));
+    update_advice(seen, change.urgent()).filter(|_| works)
 }
 
 pub(crate) const GROWING_METRICS: Rule = Rule {
