@@ -214,6 +214,8 @@ enum ClientFormat {
     Java,
     /// Any Java client: the JAAS file for a SASL login
     Jaas,
+    /// Flink: the JAAS file for a SASL login
+    FlinkJaas,
     /// Variables for a shell
     Env,
     /// A ConfigMap
@@ -365,10 +367,15 @@ fn text(
 }
 
 impl ClientFormat {
+    fn is_jaas_file(self) -> bool {
+        matches!(self, Self::Jaas | Self::FlinkJaas)
+    }
+
     fn holds_password(self) -> bool {
         matches!(
             self,
             Self::Jaas
+                | Self::FlinkJaas
                 | Self::Env
                 | Self::Secret
                 | Self::Solr
@@ -397,6 +404,7 @@ impl ClientFormat {
             Self::Curator => Ok(Software::Curator),
             Self::Java => Ok(Software::Java),
             Self::Jaas => Ok(Software::Jaas),
+            Self::FlinkJaas => Ok(Software::FlinkJaas),
             Self::Env => Ok(Software::Env),
             Self::ConfigMap => Err(objects::Kind::ConfigMap),
             Self::Secret => Err(objects::Kind::Secret),

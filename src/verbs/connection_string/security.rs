@@ -168,7 +168,7 @@ async fn password_login(
         None | Some(For::Java | For::Curator | For::Env | For::ConfigMap | For::Secret) => {
             (true, false)
         }
-        Some(form) if is_tls && form != For::Jaas => return Ok(None),
+        Some(form) if is_tls && !form.is_jaas_file() => return Ok(None),
         Some(_) if servers.iter().any(|it| it.has_own_jaas) => {
             let text = format!(
                 "ensemble {name} has its own JAAS file, whose users the plugin does not know"

@@ -19,7 +19,7 @@ pub(super) fn print(
     found: &Resolved,
     security: &Security,
 ) {
-    if args.form == Some(ClientFormat::Jaas) {
+    if args.form.is_some_and(ClientFormat::is_jaas_file) {
         return;
     }
     if args.form.is_some() {
@@ -89,8 +89,13 @@ fn print_file_hints(context: &Context<'_>, args: &ConnectionStringArgs, security
         Some(login) => hint(
             &format!("to print {}", login.jaas_file),
             &command!(
-                "kubectl zk connection-string {} --for jaas --login {} --show-password",
+                "kubectl zk connection-string {} --for {} --login {} --show-password",
                 name,
+                if args.form == Some(ClientFormat::Flink) {
+                    "flink-jaas"
+                } else {
+                    "jaas"
+                },
                 user
             ),
         ),

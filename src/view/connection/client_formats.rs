@@ -6,6 +6,7 @@ use crate::view::connection::client_security::ClientSecurity;
 use crate::view::connection::client_security::PASSWORD_VARIABLE;
 use crate::view::connection::client_security::PasswordLogin;
 use crate::view::connection::config_files;
+use crate::view::connection::config_files::FLINK_PACKAGE;
 use crate::view::connection::config_files::IDENTITY_VARIABLE;
 use crate::view::connection::patroni_and_solr_operator;
 use crate::view::connection::shell;
@@ -45,6 +46,8 @@ pub(crate) enum Software {
     Java,
     /// The JAAS file of any Java client.
     Jaas,
+    /// The JAAS file of Flink, whose client has other class names.
+    FlinkJaas,
     /// Shell variable assignments.
     Env,
 }
@@ -64,7 +67,7 @@ impl Software {
             | Self::Druid => Some(30),
             Self::Spring | Self::Curator | Self::Flink => Some(60),
             Self::Hbase => Some(90),
-            Self::Java | Self::Jaas | Self::Env => None,
+            Self::Java | Self::Jaas | Self::FlinkJaas | Self::Env => None,
         }
     }
 }
@@ -95,6 +98,13 @@ pub(crate) fn render(
     security: &ClientSecurity,
 ) -> Result<Rendered, FormatError> {
     require_fit(software, string)?;
+    let jaas = |package| {
+        security
+            .login
+            .iter()
+            .map(|it| config_files::jaas(it, package))
+            .collect()
+    };
     let text = match software {
         Software::Kafka => config_files::kafka(string, security),
         Software::Spring => config_files::property("spring.cloud.zookeeper.connect-string", string),
@@ -111,7 +121,8 @@ pub(crate) fn render(
         Software::Solr => shell::solr(string, security),
         Software::Env => shell::env(string, security),
         Software::Java => shell::java(string, security),
-        Software::Jaas => security.login.iter().map(config_files::jaas).collect(),
+        Software::Jaas => jaas(""),
+        Software::FlinkJaas => jaas(FLINK_PACKAGE),
         Software::Curator => format!("{string}\n"),
     };
     let mut notes = notes(software, string);
@@ -223,7 +234,14 @@ fn notes(software: Software, string: &ConnectString) -> Vec<String> {
         (Software::Env, _) if string.port().is_none() => Some(
             "the addresses have several ports, so there is no ZOOKEEPER_CLIENT_PORT".to_owned(),
         ),
-        (Software::Curator | Software::Java | Software::Env | Software::Jaas, _) => None,
+        (
+            Software::Curator
+            | Software::Java
+            | Software::Env
+            | Software::Jaas
+            | Software::FlinkJaas,
+            _,
+        ) => None,
     };
     note.into_iter().collect()
 }
@@ -239,13 +257,11 @@ fn jvm_flags_note(software: Software, security: &ClientSecurity) -> Option<Strin
             security.sasl_jvm_flags()?,
         ),
         Software::Bookkeeper => ("BOOKIE_EXTRA_OPTS", security.jvm_flags()?),
-        // Flink has moved the classes of its ZooKeeper client to another package.
         Software::Flink => (
             "env.java.opts.all",
-            security.jvm_flags()?.replace(
-                "=org.apache.",
-                "=org.apache.flink.shaded.zookeeper3.org.apache.",
-            ),
+            security
+                .jvm_flags()?
+                .replace("=org.apache.", &format!("={FLINK_PACKAGE}org.apache.")),
         ),
         Software::Pinot => ("JAVA_OPTS", security.jvm_flags()?),
         Software::Pulsar => ("PULSAR_EXTRA_OPTS", security.jvm_flags()?),
@@ -271,7 +287,7 @@ pub(crate) fn password_note(software: Software, login: &PasswordLogin) -> Option
             "set PATRONI_ZOOKEEPER_AUTH_DATA to {}",
             patroni_and_solr_operator::patroni_auth_data(login, "PASSWORD")
         ),
-        Software::Jaas => {
+        Software::Jaas | Software::FlinkJaas => {
             return Some(format!(
                 "replace ${{{PASSWORD_VARIABLE}}} with the password in Secret {secret}"
             ));

@@ -33,8 +33,11 @@ pub(crate) fn kafka(string: &ConnectString, security: &ClientSecurity) -> String
     lines.concat()
 }
 
-/// The section of a JAAS file that ZooKeeper's Java client reads.
-pub(crate) fn jaas(login: &PasswordLogin) -> String {
+/// What Flink puts before the class names of its ZooKeeper client.
+pub(super) const FLINK_PACKAGE: &str = "org.apache.flink.shaded.zookeeper3.";
+
+/// The section of a JAAS file that ZooKeeper's Java client reads, if its classes are below `package`.
+pub(crate) fn jaas(login: &PasswordLogin, package: &str) -> String {
     let escape = |text: &str| {
         text.replace('\\', r"\\")
             .replace('"', "\\\"")
@@ -43,7 +46,7 @@ pub(crate) fn jaas(login: &PasswordLogin) -> String {
     };
     let reference = format!("${{{PASSWORD_VARIABLE}}}");
     format!(
-        "Client {{\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n    username=\"{}\"\n    password=\"{}\";\n}};\n",
+        "Client {{\n  {package}org.apache.zookeeper.server.auth.DigestLoginModule required\n    username=\"{}\"\n    password=\"{}\";\n}};\n",
         login.user,
         login.password().map_or(reference, escape)
     )

@@ -1,5 +1,6 @@
 //! What `connection-string` says about session timeouts, Flink, `NiFi` and `BookKeeper`.
 
+use crate::backup::point_in_time::hinted;
 use crate::fake::World;
 use crate::security::created;
 
@@ -84,4 +85,16 @@ async fn flink_nifi_and_bookkeeper() {
     note: for bk_server.conf; bookkeeper shell initnewcluster creates the znode ledgers, but not its parent: --create-chroot does
     note: add to BOOKIE_EXTRA_OPTS: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/zookeeper/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM -Djava.security.auth.login.config=/etc/zookeeper/jaas.conf -Dzookeeper.fips-mode=false
     "#);
+}
+
+#[tokio::test(start_paused = true)]
+async fn flink_is_led_to_a_jaas_file_with_its_own_class_name() {
+    let world = created("--sasl").await;
+    world.zk("user create zk app --yes").await.succeeded();
+    let said = world
+        .zk("connection-string zk --for flink --login app")
+        .await;
+    let file = world.zk(hinted(&said).last().unwrap()).await;
+    let module = "\n  org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.server.auth.DigestLoginModule ";
+    assert!(file.succeeded().stdout.contains(module), "{file}");
 }
