@@ -228,7 +228,8 @@ fn notes(software: Software, string: &ConnectString) -> Vec<String> {
                 .to_owned(),
         ),
         (Software::Bookkeeper, path) => Some(format!(
-            "for bk_server.conf; bookkeeper shell initnewcluster creates the znode ledgers{}",
+            "for bk_server.conf, in place of its lines with these keys; bookkeeper shell \
+             initnewcluster creates the znode ledgers{}",
             path.map_or("", |_| ", but not its parent: --create-chroot does")
         )),
         (Software::Env, _) if string.port().is_none() => Some(

@@ -116,7 +116,7 @@ pub(crate) fn nifi(string: &ConnectString, security: &ClientSecurity) -> String 
 }
 
 /// The properties of `bk_server.conf`. Its parser splits a value at commas, and `initnewcluster` fails if
-/// the last znode of the URI exists, so that is below the chroot.
+/// the last znode of the URI exists, so that is below the chroot. The plain scheme takes the stored ledger layout.
 pub(crate) fn bookkeeper(string: &ConnectString, security: &ClientSecurity) -> String {
     let encode = |byte: u8| match byte {
         b'/' | b'-' | b'.' | b'_' | b'0'..=b'9' | b'a'..=b'z' | b'A'..=b'Z' => {
@@ -133,7 +133,7 @@ pub(crate) fn bookkeeper(string: &ConnectString, security: &ClientSecurity) -> S
         .collect();
     let has_login = security.login.is_some() || security.has_certificate();
     format!(
-        "metadataServiceUri=zk+hierarchical://{}{chroot}/ledgers\n{}",
+        "metadataServiceUri=zk://{}{chroot}/ledgers\n{}",
         string.hosts().replace(',', ";"),
         if has_login {
             "zkEnableSecurity=true\n"

@@ -76,13 +76,13 @@ async fn flink_nifi_and_bookkeeper() {
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     note: for nifi.properties; give zk-provider in state-management.xml the same Connect String and Root Node
     note: add to bootstrap.conf, each as a java.arg: -Djava.security.auth.login.config=/etc/zookeeper/jaas.conf -Dzookeeper.fips-mode=false
-    metadataServiceUri=zk+hierarchical://zk-peer-1.default.svc:2181;zk-peer-2.default.svc:2181;zk-peer-3.default.svc:2181/ledgers
+    metadataServiceUri=zk://zk-peer-1.default.svc:2181;zk-peer-2.default.svc:2181;zk-peer-3.default.svc:2181/ledgers
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
-    note: for bk_server.conf; bookkeeper shell initnewcluster creates the znode ledgers
-    metadataServiceUri=zk+hierarchical://zk-client.default.svc:2182/apps/a/ledgers
+    note: for bk_server.conf, in place of its lines with these keys; bookkeeper shell initnewcluster creates the znode ledgers
+    metadataServiceUri=zk://zk-client.default.svc:2182/apps/a/ledgers
     zkEnableSecurity=true
     note: the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
-    note: for bk_server.conf; bookkeeper shell initnewcluster creates the znode ledgers, but not its parent: --create-chroot does
+    note: for bk_server.conf, in place of its lines with these keys; bookkeeper shell initnewcluster creates the znode ledgers, but not its parent: --create-chroot does
     note: add to BOOKIE_EXTRA_OPTS: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/zookeeper/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM -Djava.security.auth.login.config=/etc/zookeeper/jaas.conf -Dzookeeper.fips-mode=false
     "#);
 }
@@ -94,7 +94,9 @@ async fn flink_is_led_to_a_jaas_file_with_its_own_class_name() {
     let said = world
         .zk("connection-string zk --for flink --login app")
         .await;
-    let file = world.zk(hinted(&said).last().unwrap()).await;
+    let file = world
+        .zk(hinted(&said).iter().find(|it| it.contains("jaas")).unwrap())
+        .await;
     let module = "\n  org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.server.auth.DigestLoginModule ";
     assert!(file.succeeded().stdout.contains(module), "{file}");
 }
