@@ -55,6 +55,7 @@ use crate::cluster::observe::probe_all::probe_all;
 use crate::cluster::observe::security_state::PrefetchedTls;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::probe::probe_at;
+use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -294,6 +295,7 @@ impl Cluster {
             Box::pin(self.explain_volumes(seen)).await;
             self.check_event_access(seen).await;
             self.recheck_leaders(seen, probe_options).await;
+            Box::pin(self.measure_canaries(seen, probe_options)).await;
         });
         stream::iter(closer)
             .for_each_concurrent(DIAGNOSIS_CONCURRENCY, |look| look)
@@ -346,6 +348,35 @@ impl Cluster {
             let result = &mut member.probe;
             Some(async move {
                 *result = probe_at(server, probe_options.depth).await;
+            })
+        });
+        join_all(again).await;
+    }
+
+    /// Finds out how long the servers that try new settings have been in sync. A brief probe does not
+    /// ask a follower. One that does not tell counts as having just joined.
+    async fn measure_canaries(&self, seen: &mut Observed, probe_options: ProbeOptions) {
+        let canaries = seen.canaries();
+        let deadline = self.effective_probe_options(probe_options).deadline;
+        let dial = &self.dial(&seen.namespace);
+        let unmeasured = seen.members.values_mut().filter(|it| {
+            canaries.contains(&it.id) && it.answer().is_some() && it.time_in_sync().is_none()
+        });
+        let again = unmeasured.filter_map(|member| {
+            let server = Access::new(&**dial, member.pod.as_ref()?, deadline);
+            let result = &mut member.probe;
+            Some(async move {
+                let probe = probe_at(server, Depth::Full).await;
+                if !probe.is_inconclusive() {
+                    *result = probe;
+                }
+                if let Probe::Answered(answer) = result {
+                    answer
+                        .monitor
+                        .get_or_insert_default()
+                        .time_in_sync
+                        .get_or_insert_default();
+                }
             })
         });
         join_all(again).await;

@@ -31,6 +31,7 @@ pub(crate) mod server_metrics;
 pub(crate) mod server_stage;
 pub(crate) mod service_routing;
 pub(crate) mod stale_side;
+mod steadiness;
 pub(crate) mod third_party;
 pub(crate) mod tls_client_credentials;
 mod tree_size;

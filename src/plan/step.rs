@@ -182,6 +182,9 @@ pub(crate) enum Reason {
     /// A server's pod is not ready yet, so the disruption budget would block the next eviction.
     #[error("server {0} is serving, but Kubernetes does not report it ready yet")]
     Unready(ServerId),
+    /// The first server with new settings has not been in sync for long enough.
+    #[error("seeing whether server {0} stays in sync with the new settings")]
+    Trial(ServerId),
     /// The leader reports this many pending syncs.
     #[error("the leader is bringing {0} more into sync")]
     Pending(u64),

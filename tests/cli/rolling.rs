@@ -19,6 +19,7 @@ mod replace;
 mod restart;
 #[cfg(unix)]
 mod signals;
+mod steadiness;
 mod undo;
 mod unfinished_update;
 mod unresponsive;

@@ -24,7 +24,7 @@ impl Ensemble {
     }
 
     /// Returns the duration of a setting that counts ticks.
-    pub(super) fn time_of(&self, key: &str) -> Duration {
+    pub(crate) fn time_of(&self, key: &str) -> Duration {
         Duration::from_millis(self.positive_setting(key) * self.positive_setting("tickTime"))
     }
 

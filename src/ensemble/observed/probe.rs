@@ -1,5 +1,7 @@
 //! The result of probing one server.
 
+use std::time::Duration;
+
 use crate::ensemble::Membership;
 use crate::ensemble::Mode;
 use crate::ensemble::Permission;
@@ -92,6 +94,10 @@ pub(crate) struct Monitor {
     pub(crate) data_size: Option<u64>,
     /// Milliseconds since the server started serving.
     pub(crate) uptime: Option<u64>,
+    /// How long it has been in sync since it last joined a quorum.
+    pub(crate) time_in_sync: Option<Duration>,
+    /// How often it has joined a quorum since it started.
+    pub(crate) joins: Option<u64>,
     /// The size of the data directory in bytes (`dirs`).
     pub(crate) disk: Option<u64>,
     /// The connection limit per client address (`conf`).

@@ -40,7 +40,7 @@ impl Observed {
     pub(crate) fn is_update_unproven(&self) -> bool {
         self.updating
             && !self.update_progress().is_some_and(|it| it.has_served)
-            && !self.updated_members().any(Member::serves_clients)
+            && !self.updated_members().any(|it| self.has_served(it))
     }
 
     /// Whether all servers have served with an earlier stage of the unfinished TLS migration.

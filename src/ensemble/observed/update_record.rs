@@ -16,6 +16,9 @@ pub(crate) struct UpdateProgress {
     pub(crate) pending: BTreeSet<ServerId>,
     /// Whether a server has served with it, even if none does now.
     pub(crate) has_served: bool,
+    /// The servers that have dropped out of the quorum with it, while none has served.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) dropped_out: BTreeSet<ServerId>,
     /// The servers that were down when the update began.
     pub(crate) down_before: BTreeSet<ServerId>,
 }

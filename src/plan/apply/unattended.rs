@@ -134,6 +134,7 @@ pub(crate) fn has_recovered(seen: &Observed) -> bool {
     };
     let mut revisions = seen
         .serving()
+        .filter(|(it, _)| !seen.has_rejoined(it))
         .filter_map(|(it, _)| it.pod.as_ref().filter(is_up)?.revision.as_ref());
     seen.apply_history()
         .is_some_and(|history| revisions.any(|it| history.failed_revisions.contains(it)))

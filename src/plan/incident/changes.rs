@@ -14,6 +14,7 @@ use crate::plan::incident::disks;
 use crate::plan::incident::findings;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::servers;
+use crate::plan::rolling::canary::DROPPED_OUT;
 use crate::plan::rolling::unresponsive::is_loading;
 
 /// Seconds within which a server with working settings joins, unless it is loading its data.
@@ -53,6 +54,9 @@ pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
     let update = seen.continue_update_command();
     let undo = in_namespace(seen, &update.clone().args(["--undo"]));
     let mut step = servers::step(seen, member, "go back to the settings before the update");
+    if has_dropped_out(seen, member) {
+        step.cause = format!("server {}: {DROPPED_OUT}", member.id);
+    }
     step.cause = format!("an update has failed: {}", step.cause);
     let fix = member.trouble(seen).and_then(|it| it.fix);
     let (other, command) = match fix.filter(|it| it.starts_with(&update.unscoped())) {
@@ -65,6 +69,14 @@ pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
     )
 }
 
+fn has_dropped_out(seen: &Observed, member: &Member) -> bool {
+    let is_recorded = seen
+        .update_progress()
+        .is_some_and(|it| it.dropped_out.contains(&member.id));
+    is_recorded && member.root_cause(seen).is_none() && !member.has_bad_disk(seen)
+        || seen.has_dropped_out(member)
+}
+
 /// Returns a server that is down for a reason that going back would remove.
 fn broken_by_update(seen: &Observed) -> Option<&Member> {
     let is_undo = seen
@@ -74,6 +86,9 @@ fn broken_by_update(seen: &Observed) -> Option<&Member> {
     let before = seen
         .intent_before_update()
         .filter(|_| !is_undo && !seen.is_going_back())?;
+    if let Some(member) = seen.updated_members().find(|it| has_dropped_out(seen, it)) {
+        return Some(member);
+    }
     let now = seen.ensemble()?;
     let is_unproven = seen.is_update_unproven();
     let is_late = |it: &Member| {

@@ -10,11 +10,16 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::plan::durable_majority_checks;
+use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
+
+/// Why a canary has failed although it can start.
+pub(crate) const DROPPED_OUT: &str =
+    "with the new settings, it has dropped out of the quorum while the leader kept leading";
 
 /// The order in which one pass of an update changes the StatefulSets. The default changes all at once.
 #[derive(Clone, Debug, Default)]
@@ -61,7 +66,7 @@ impl CanaryPlan {
         };
         let others = old.iter().filter(|it| !may_try(it));
         let mut withheld: BTreeSet<ServerId> = others.map(|it| it.id).collect();
-        if started.iter().any(|it| it.serves_clients()) {
+        if started.iter().any(|it| seen.has_served(it)) {
             withheld.clear();
         } else if new.is_empty()
             && withheld.len() == old.len()
@@ -94,7 +99,7 @@ impl CanaryPlan {
         self.unreported.retain(|id| is_unreported(seen, *id));
         let untried = &self.withheld | &self.pending(seen, run);
         let mut canaries = seen.members.values().filter(|it| !untried.contains(&it.id));
-        if canaries.any(serves_latest_template) && !self.lacks_revisions() {
+        if canaries.any(|it| serves_latest_template(seen, it)) && !self.lacks_revisions() {
             self.unreported.clear();
         }
     }
@@ -123,8 +128,22 @@ impl CanaryPlan {
     pub(super) fn progress(&self, seen: &Observed, run: &Run) -> UpdateProgress {
         let pending = self.pending(seen, run);
         let has_served = seen.update_progress().is_some_and(|it| it.has_served)
-            || pending.is_empty() && seen.members.values().any(serves_latest_template);
+            || pending.is_empty()
+                && seen
+                    .members
+                    .values()
+                    .any(|it| serves_latest_template(seen, it));
+        let stored = seen
+            .update_progress()
+            .into_iter()
+            .flat_map(|it| &it.dropped_out);
+        let dropped = seen
+            .members
+            .values()
+            .filter(|it| !pending.contains(&it.id) && seen.has_dropped_out(it));
+        let dropped_out = dropped.map(|it| it.id).chain(stored.copied());
         UpdateProgress {
+            dropped_out: dropped_out.filter(|_| !has_served).collect(),
             pending,
             has_served,
             down_before: self.down_before.clone(),
@@ -151,7 +170,10 @@ impl CanaryPlan {
             targets: &all.targets - &self.withheld,
             ..*all
         };
-        if canaries.target_members().any(serves_latest_template) {
+        if canaries
+            .target_members()
+            .any(|it| serves_latest_template(all.seen, it))
+        {
             if let Some(id) = self.withheld.first().filter(|_| self.lacks_revisions()) {
                 return Some(Next::Wait(Reason::Template(*id)));
             }
@@ -161,11 +183,24 @@ impl CanaryPlan {
                 same: BTreeSet::new(),
             }));
         }
+        if let Some(member) = canaries
+            .target_members()
+            .find(|it| all.seen.has_dropped_out(it))
+        {
+            return Some(Next::Refuse(Refusal::Stuck(vec![(
+                member.id,
+                DROPPED_OUT.to_owned(),
+            )])));
+        }
+        let serving = canaries.target_members().find(|it| it.serves_clients());
         let unready = canaries.targets.first().map(|id| Reason::Unready(*id));
         canaries
             .next()
             .or_else(|| canaries.wait_until_settled())
-            .or(unready.map(Next::Wait))
+            .or(serving
+                .map(|it| Reason::Trial(it.id))
+                .or(unready)
+                .map(Next::Wait))
     }
 }
 
@@ -174,8 +209,8 @@ fn is_unreported(seen: &Observed, id: ServerId) -> bool {
     workload.is_some_and(|it| it.revision.is_none())
 }
 
-fn serves_latest_template(member: &Member) -> bool {
-    member.serves_clients() && member.template_revision().is_some() && !member.has_outdated_pod()
+fn serves_latest_template(seen: &Observed, member: &Member) -> bool {
+    seen.has_served(member) && member.template_revision().is_some() && !member.has_outdated_pod()
 }
 
 fn is_running(member: &Member) -> bool {

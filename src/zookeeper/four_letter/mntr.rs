@@ -33,6 +33,12 @@ const LEADER_KEYS_SINCE_3_6: &[&str] = &[
 /// The additional metrics that `has_status_metrics` requires, available since 3.6.
 const COMMON_KEYS_SINCE_3_6: &[&str] = &["uptime", "digest_mismatches_count", "quorum_size"];
 
+/// The number of quorums that a server has joined, in the spelling of either metrics provider.
+pub(crate) const JOIN_KEYS: [&str; 2] = ["cnt_unavailable_time", "unavailable_time_count"];
+
+/// The milliseconds that all of a follower's syncs have taken, in either spelling.
+pub(crate) const SYNC_TIME_KEYS: [&str; 2] = ["sum_follower_sync_time", "follower_sync_time_sum"];
+
 /// The response to `mntr`: each metric by its key, including the `zk_` prefix.
 ///
 /// Some keys contain the names of user znodes.
@@ -102,6 +108,14 @@ impl<'a> Mntr<'a> {
         }
     }
 
+    fn has_status_keys(&self) -> bool {
+        let has_either = |keys: [&str; 2]| keys.iter().any(|key| self.text(key).is_some());
+        self.has_basic_keys()
+            && self.has(COMMON_KEYS_SINCE_3_6)
+            && has_either(JOIN_KEYS)
+            && has_either(SYNC_TIME_KEYS)
+    }
+
     fn has(&self, keys: &[&str]) -> bool {
         keys.iter().all(|key| self.text(key).is_some())
     }
@@ -129,9 +143,7 @@ pub(crate) fn has_basic_metrics(bytes: &[u8]) -> bool {
 /// Whether a partial response also has all metrics that are displayed for a server. Before 3.6 it
 /// never does, so the response is read to its end.
 pub(crate) fn has_status_metrics(bytes: &[u8]) -> bool {
-    let text = whole_lines(bytes);
-    let mntr = Mntr::parse(&text);
-    mntr.has_basic_keys() && mntr.has(COMMON_KEYS_SINCE_3_6)
+    Mntr::parse(&whole_lines(bytes)).has_status_keys()
 }
 
 /// Whether a partial response also has the metrics that `check` needs. Supports both metrics
@@ -146,7 +158,7 @@ pub(crate) fn has_check_metrics(bytes: &[u8]) -> bool {
     ];
     let writes =
         mntr.has(&["updatelatency_count", "fsynctime_count"]) || mntr.has(&["p99_updatelatency"]);
-    mntr.has_basic_keys() && mntr.has(COMMON_KEYS_SINCE_3_6) && mntr.has(&counts) && writes
+    mntr.has_status_keys() && mntr.has(&counts) && writes
 }
 
 fn whole_lines(bytes: &[u8]) -> Cow<'_, str> {

@@ -176,7 +176,7 @@ thread_local! {
 }
 
 /// The `mntr` keys that the plugin reads.
-const READ: [&str; 15] = [
+const READ: [&str; 17] = [
     "version",
     "server_state",
     "outstanding_requests",
@@ -191,6 +191,8 @@ const READ: [&str; 15] = [
     "synced_observers",
     "quorum_size",
     "uptime",
+    "cnt_unavailable_time",
+    "sum_follower_sync_time",
     "digest_mismatches_count",
 ];
 

@@ -1,5 +1,7 @@
 //! Converts responses to four-letter words into the types of an observation.
 
+use std::time::Duration;
+
 use serde_json::Value;
 
 use crate::ensemble::Mode;
@@ -7,7 +9,9 @@ use crate::ensemble::Zxid;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::ProbeResponse;
+use crate::zookeeper::four_letter::mntr::JOIN_KEYS;
 use crate::zookeeper::four_letter::mntr::Mntr;
+use crate::zookeeper::four_letter::mntr::SYNC_TIME_KEYS;
 use crate::zookeeper::four_letter::short_responses::Dirs;
 use crate::zookeeper::four_letter::srvr::Srvr;
 
@@ -47,7 +51,14 @@ pub(super) fn from_srvr(srvr: &Srvr, ours: u64) -> Result<ProbeResponse, Probe> 
 
 pub(super) fn from_mntr(mntr: &Mntr<'_>) -> Monitor {
     let number = |key: &str| mntr.i64(key).and_then(|number| u64::try_from(number).ok());
+    let either = |keys: [&str; 2]| keys.into_iter().find_map(number);
+    // `uptime` includes the sync, whose duration only a total of all syncs reports.
+    let following = number("uptime").zip(either(SYNC_TIME_KEYS));
+    let following = following.map(|(uptime, syncs)| uptime.saturating_sub(syncs));
     Monitor {
+        time_in_sync: following
+            .map(|it| Duration::from_millis(number("leader_uptime").unwrap_or(it))),
+        joins: either(JOIN_KEYS),
         most_connections: None,
         quorum_size: number("quorum_size"),
         synced_followers: number("synced_followers"),

@@ -1,0 +1,71 @@
+//! One glimpse of a server in sync proves nothing about its settings.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+use tokio::time::Instant;
+
+use crate::fake::World;
+use crate::security::created;
+
+const UPDATE: &str = "update zk --config snapCount=5000 --yes";
+
+/// Makes the followers report how long they have served, and how often they have joined a quorum.
+fn report(world: &World, seconds: u64, joins: u64) {
+    let servers = &world.servers;
+    servers.respond_with(
+        "zk_uptime\t851386",
+        format!("zk_uptime\t{}", seconds * 1000),
+    );
+    servers.respond_with(
+        "zk_cnt_unavailable_time\t1",
+        format!("zk_cnt_unavailable_time\t{joins}"),
+    );
+}
+
+fn updated(world: &World) -> usize {
+    let sets =
+        (1..=3).filter_map(|id| world.api.object("statefulsets", &format!("zk-server-{id}")));
+    sets.filter(|it| it["metadata"]["generation"] != 1).count()
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_first_server_must_stay_in_sync_for_a_sync_limit() {
+    let world = created("--config syncLimit=5").await;
+    report(&world, 9, 1);
+    for _ in 0..2 {
+        let stopped = world.zk(&format!("{UPDATE} --timeout 1m")).await;
+        assert!(
+            stopped.failed().stderr.contains("stays in sync"),
+            "{stopped}"
+        );
+        assert_eq!(updated(&world), 1);
+    }
+    report(&world, 11, 1);
+    world.zk(UPDATE).await.succeeded();
+    assert_eq!(updated(&world), 3);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_first_server_that_drops_out_fails_the_change() {
+    let world = created("").await;
+    report(&world, 1, 1);
+    world.zk(&format!("{UPDATE} --timeout 1m")).await.failed();
+    world.api.store(|store| {
+        store.change("pods", "zk-server-1-0", |it| {
+            it["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] =
+                Timestamp::now().to_string().into();
+        });
+    });
+    report(&world, 1, 2);
+    let began = Instant::now();
+    let failed = world.zk("update zk").await;
+    assert!(failed.failed().stderr.contains("dropped out"), "{failed}");
+    assert!(began.elapsed() < Duration::from_secs(60) && updated(&world) == 1);
+
+    report(&world, 20, 2);
+    let status = world.zk("status zk -o jsonpath={.nextStep.command}").await;
+    assert_eq!(status.stdout, "kubectl zk update zk --undo -n default");
+    report(&world, 1, 3);
+    world.zk("update zk --undo").await.succeeded();
+}
