@@ -38,6 +38,7 @@ pub(crate) mod stalled_leader;
 #[cfg(test)]
 mod tests;
 mod third_party;
+mod unstable;
 pub(crate) mod users;
 pub(super) mod volumes;
 pub(super) mod znodes;
@@ -97,6 +98,7 @@ registry! {
         check(&servers::BEHIND, Planned, Harmless, Any)
             .measured(passed_rule_values::lag),
         check(&servers::UNSYNCED, Planned, Checked, Any),
+        check(&unstable::UNSTABLE, Planned, Harmless, Any),
         check(&diverged_data::DIVERGED_DATA,
             Limit(&[danger::ttl_znodes, danger::old_ttl_znodes]), Checked, Keep)
             .when(&diverged_data::PRECONDITIONS),

@@ -3,8 +3,11 @@
 use std::time::Duration;
 
 use jiff::Timestamp;
+use kubectl_zk::testing::Exit;
 use tokio::time::Instant;
 
+use crate::check::overload::result;
+use crate::effective_settings::store_setting;
 use crate::fake::World;
 use crate::security::created;
 
@@ -36,7 +39,7 @@ async fn the_first_server_must_stay_in_sync_for_a_sync_limit() {
     for _ in 0..2 {
         let stopped = world.zk(&format!("{UPDATE} --timeout 1m")).await;
         assert!(
-            stopped.failed().stderr.contains("stays in sync"),
+            stopped.exit == Exit::Deadline && stopped.stderr.contains("stays in sync"),
             "{stopped}"
         );
         assert_eq!(updated(&world), 1);
@@ -50,9 +53,12 @@ async fn the_first_server_must_stay_in_sync_for_a_sync_limit() {
 async fn a_first_server_that_drops_out_fails_the_change() {
     let world = created("").await;
     report(&world, 1, 1);
-    world.zk(&format!("{UPDATE} --timeout 1m")).await.failed();
+    assert_eq!(
+        world.zk(&format!("{UPDATE} --timeout 1m")).await.exit,
+        Exit::Deadline
+    );
     world.api.store(|store| {
-        store.change("pods", "zk-server-1-0", |it| {
+        store.change("pods", "zk-server-2-0", |it| {
             it["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] =
                 Timestamp::now().to_string().into();
         });
@@ -68,4 +74,23 @@ async fn a_first_server_that_drops_out_fails_the_change() {
     assert_eq!(status.stdout, "kubectl zk update zk --undo -n default");
     report(&world, 1, 3);
     world.zk("update zk --undo").await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn servers_that_keep_losing_their_leader_or_sessions_are_not_healthy() {
+    let world = created("--config tickTime=3000").await;
+    report(&world, 1, 320);
+    let status = world.zk("status zk").await;
+    assert!(
+        status.stdout.contains("degraded") && status.stdout.contains("320 times"),
+        "{status}"
+    );
+
+    report(&world, 1, 1);
+    store_setting(&world, r#""tickTime": "3000""#, r#""tickTime": "2""#);
+    let found = result(&world, "unstable").await;
+    let fix = found["fix"].as_str().unwrap_or_default();
+    assert!(fix.contains("--config tickTime-"), "{found}");
+    world.typed(fix).await.succeeded();
+    assert_eq!(result(&world, "unstable").await["result"], "ok");
 }
