@@ -3,6 +3,7 @@
 //!
 //! The stored intent is no input: after an interrupted command, it already equals the goal.
 
+pub(crate) mod agreement;
 pub(crate) mod crowding;
 pub(crate) mod data;
 pub(crate) mod election;
@@ -31,6 +32,7 @@ use crate::health::sizing;
 use crate::plan::client_impact::ClientFacts;
 use crate::plan::client_impact::Impact;
 use crate::plan::client_impact::Restriction;
+use crate::plan::guard::agreement::Disagreement;
 use crate::plan::guard::security::Exposure;
 use crate::plan::guard::security::Obstacle;
 use crate::plan::step::Step;
@@ -77,6 +79,7 @@ pub(crate) struct Client {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Review {
     pub(crate) obstacle: Option<Obstacle>,
+    pub(crate) disagreement: Option<Disagreement>,
     pub(crate) mismatches: Vec<Mismatch>,
     pub(crate) clients: BTreeSet<(Impact, IpAddr)>,
     pub(crate) exposure: Option<Exposure>,
@@ -91,6 +94,7 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
         obstacle: running
             .values()
             .find_map(|it| security::obstacle(it, wanted)),
+        disagreement: transition.disagreement(),
         exposure: running
             .values()
             .find_map(|it| security::exposure(&it.security, &wanted.security)),
@@ -165,6 +169,7 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
         for effect in security::side_effects(&server.security, &wanted.security)
             .into_iter()
             .chain(logins)
+            .chain(agreement::side_effect(server, wanted).filter(|_| 1 < running.len()))
         {
             if review.warnings.iter().all(|it| it != effect) {
                 review.warnings.push(effect.to_owned());
@@ -359,6 +364,16 @@ impl Transition {
     pub(crate) fn closes_plaintext_port(&self) -> bool {
         let mut all = self.running.keys().flat_map(|id| self.restrictions(*id));
         all.any(|it| matches!(it, Restriction::NoPlaintext))
+    }
+
+    /// A single server agrees with itself. If the servers already differ, one of their settings must win.
+    fn disagreement(&self) -> Option<Disagreement> {
+        let each = self
+            .running
+            .values()
+            .map(|it| agreement::find(it, &self.wanted));
+        let all: Vec<Disagreement> = each.collect::<Option<_>>()?;
+        all.into_iter().nth(1)
     }
 
     fn lowered(&self) -> BTreeSet<Setting> {

@@ -1,5 +1,6 @@
 //! Every route to new settings is compared with what the servers run, their data and their clients.
 
+mod agreement;
 pub(crate) mod clients;
 mod findings;
 mod hidden_evidence;

@@ -28,6 +28,7 @@ use crate::plan::client_impact::NEW_ISSUER;
 use crate::plan::client_impact::Restriction;
 use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
+use crate::plan::guard::agreement::Disagreement;
 use crate::plan::guard::security::Obstacle;
 
 /// The way by which a command leads to new settings.
@@ -65,6 +66,19 @@ pub(super) struct Verdict<'a> {
 impl Verdict<'_> {
     pub(super) fn require_possible(&self, review: &Review) -> Result<(), Error> {
         let Ensemble { name, security, .. } = &self.transition.wanted;
+        if let Some(Disagreement { why, stages }) = &review.disagreement
+            && !self.route.is_forced()
+        {
+            let text = format!(
+                "cannot {} ensemble {name} in one rolling restart: {why}",
+                self.action
+            );
+            let hints = stages.iter().zip(1..).map(|(change, number)| {
+                let advice = change.advice(name, &self.context.cluster.namespace, false);
+                format!("stage {number} of {}: {advice}", stages.len())
+            });
+            return Err(hints.fold(Error::new(Kind::Refused, text), Error::hint));
+        }
         let (text, hint) = match review.obstacle {
             None => return Ok(()),
             Some(Obstacle::NoDisks) => (
