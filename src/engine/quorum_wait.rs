@@ -2,6 +2,7 @@
 
 use std::cell::Cell;
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
@@ -33,6 +34,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::forecast::Forecast;
+use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::quorum;
 use crate::ensemble::observed::server_stage::Stage;
@@ -227,8 +229,33 @@ pub(crate) async fn seal_and_mark(
             .seal(ensemble, ApplyOptions::default())
             .await?;
     }
-    mark_disks(context, seen).await?;
+    mark_disks(context, seen, &BTreeSet::new()).await?;
     Ok(seen.clone().with_marked_disks())
+}
+
+/// Marks the disks of the servers that are in sync, so that none of them is later taken for an empty one.
+pub(crate) async fn mark_synced_disks(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
+    let is_synced = |id: &ServerId| {
+        [Role::Participant, Role::Observer]
+            .iter()
+            .any(|role| seen.is_converged(*id, *role))
+    };
+    let synced: BTreeSet<ServerId> = seen.members.keys().copied().filter(is_synced).collect();
+    let is_unmarked = |id| seen.members[id].claim.as_ref().is_some_and(|it| !it.marked);
+    if !seen.sealed.is(&true) || !synced.iter().any(is_unmarked) {
+        return Ok(());
+    }
+    let others = seen
+        .disks
+        .iter()
+        .chain(seen.members.keys())
+        .filter(|id| !synced.contains(id));
+    mark_disks(
+        context,
+        seen,
+        &others.map(|id| seen.name.claim(*id)).collect(),
+    )
+    .await
 }
 
 /// Copies the seal into the identity. Most Roles do not allow that, so a rejection fails no command,
@@ -250,7 +277,11 @@ async fn copy_seal(context: &Context<'_>, seen: &Observed, identity: &Secret) ->
 
 /// Marks the identity as sealed, and the disks with the voters of the committed configuration. If no
 /// server reports one and no disk is marked yet, uses the existing servers.
-async fn mark_disks(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
+async fn mark_disks(
+    context: &Context<'_>,
+    seen: &Observed,
+    skipped: &BTreeSet<String>,
+) -> Result<(), Fault> {
     if !seen.is_managed() || seen.ensemble().is_some_and(Ensemble::is_ephemeral) {
         return Ok(());
     }
@@ -265,6 +296,7 @@ async fn mark_disks(context: &Context<'_>, seen: &Observed) -> Result<(), Fault>
     let intent = intent_for_disks(seen).and_then(|it| serde_json::to_string(&it).ok());
     let disk_mark = DiskMark {
         uuid: &uuid,
+        skipped,
         intent: intent.as_deref().unwrap_or_default(),
         committed: committed.is_some(),
         first_claim: seen

@@ -32,6 +32,8 @@ pub(crate) struct DiskMark<'a> {
     /// Whether the voters come from the committed configuration. If not, and any disk is marked,
     /// nothing is written: an unmarked disk was created later and is empty.
     pub(crate) committed: bool,
+    /// The names of the claims to leave alone.
+    pub(crate) skipped: &'a BTreeSet<String>,
     /// The claim of server 1 when the voters were observed.
     pub(crate) first_claim: Option<&'a Claim>,
 }
@@ -105,9 +107,10 @@ impl Cluster {
         }
         let differs = |claim: &PersistentVolumeClaim| {
             let current = claim.annotations();
-            marks
-                .iter()
-                .any(|(key, value)| current.get(key) != Some(value))
+            !disk_mark.skipped.contains(&claim.name_any())
+                && marks
+                    .iter()
+                    .any(|(key, value)| current.get(key) != Some(value))
         };
         for claim in claims.iter().filter(|it| differs(it)) {
             let patch = json!({"metadata": {

@@ -12,6 +12,7 @@ use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::require_turn;
+use crate::engine::quorum_wait;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
@@ -278,6 +279,7 @@ impl<'a> DiskMove<'a> {
             lease.reannounce(lease.change()).await?;
             lease.fence(FenceScope::All).await?;
         }
+        Box::pin(quorum_wait::mark_synced_disks(context, seen)).await?;
         if let Some(trial) = trial {
             trial
                 .run(context, lease, desired, options.how.timeout)

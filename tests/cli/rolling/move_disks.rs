@@ -452,3 +452,24 @@ async fn another_trial_is_removed_only_after_the_confirmation() {
     world.api.fault(Trigger::Once("delete configmaps"), release);
     world.zk(MOVE).await.succeeded();
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_bad_setting_costs_no_unmarked_disk_that_was_in_sync() {
+    let world = created(3, 0).await;
+    world.api.store(|store| {
+        store.change(CLAIMS, "data-zk-server-2-0", |it| {
+            it["metadata"]["annotations"] = json!({})
+        });
+        store
+            .controllers
+            .set_new_template_outcome(PodOutcome::Waits(
+                "CrashLoopBackOff",
+                "Unrecognized VM option",
+            ));
+    });
+    world
+        .zk(&format!("{MOVE} --jvm-flags=-XX:+Unknown --timeout 5m"))
+        .await
+        .failed();
+    assert_eq!(disks(&world), [OLD; 3]);
+}
