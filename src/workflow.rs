@@ -13,6 +13,7 @@ mod next_pods;
 pub(crate) mod permissions;
 pub(crate) mod pod_admission;
 pub(crate) mod restore;
+pub(crate) mod reused_directory;
 pub(crate) mod saved_tree;
 pub(crate) mod scale;
 pub(crate) mod security;

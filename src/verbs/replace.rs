@@ -46,6 +46,7 @@ use crate::rights::groups::PROBE_SERVERS;
 use crate::rights::groups::READ_POLICIES;
 use crate::rights::groups::needs;
 use crate::rights::requirement::DISKS;
+use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
@@ -53,6 +54,7 @@ use crate::rights::verb_spec::STEP_FORMATS;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission;
+use crate::workflow::reused_directory::require_empty_start;
 use crate::workflow::saved_tree::TreeSaver;
 use crate::workflow::security::required_secrets;
 
@@ -74,6 +76,7 @@ pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
             required("secrets", "get", "the identity of the disks"),
             required(DISKS, "delete", "the disk to be deleted"),
             required("pods", "delete", "its pod"),
+            optional("pods/log", "get", "whether the new disk was empty"),
             required(
                 DISKS,
                 "patch",
@@ -320,6 +323,9 @@ async fn finish(
         .await
         .map_err(|error| last_fault.attach_to_timeout(error))?;
     lease.release_and_update(&mut result.seen).await?;
+    if result.seen.ensemble().is_some_and(|it| !it.is_ephemeral()) {
+        Box::pin(require_empty_start(context, &result.seen, args.id)).await?;
+    }
     print_result(
         context,
         &args.how.output,

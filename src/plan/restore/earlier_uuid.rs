@@ -13,9 +13,14 @@ const FIRST_POD_SECS: i64 = 5;
 
 /// Whether only one container has run on the server's claim, and has never been ready.
 pub(crate) fn has_never_served(member: &Member, seen: &Observed) -> Option<bool> {
+    Some(is_first_container(member, seen)? && !member.pod.as_ref()?.was_ready())
+}
+
+/// Whether only one container has run on the server's claim.
+pub(crate) fn is_first_container(member: &Member, seen: &Observed) -> Option<bool> {
     let (pod, claim) = (member.pod.as_ref()?, member.claim.as_ref()?);
     let created = seen.objects.claims.get(&claim.name)?.created?;
-    Some(pod.created? <= created + FIRST_POD_SECS && pod.restarts == 0 && !pod.was_ready())
+    Some(pod.created? <= created + FIRST_POD_SECS && pod.restarts == 0)
 }
 
 /// The UUID on which a majority of the voters' disks agree.

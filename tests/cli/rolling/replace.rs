@@ -1,5 +1,6 @@
 //! `replace`: output, prompts and deleted objects.
 
+use crate::backup::point_in_time::hinted;
 use crate::fake::World;
 use crate::fake::controllers::PodOutcome;
 use crate::fake::ensemble::Behaviour;
@@ -287,4 +288,26 @@ async fn without_disks() {
     patch pods/zk-server-2-0
     patch configmaps/zk fieldManager=kubectl-zk
     ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_claim_with_the_old_files_is_a_failure() {
+    let world = broken().await;
+    let (joined, resumed) = ("padding/zoo.cfg.dynamic", "zoo.cfg.dynamic.1000000");
+    world.servers.respond_with(joined, resumed.to_owned());
+    let failed = world.zk("replace zk --id 2 --yes").await;
+    assert!(
+        failed
+            .failed()
+            .stderr
+            .contains("started with its earlier data"),
+        "{failed}"
+    );
+    world.servers.respond_with(joined, joined.to_owned());
+    let reused = disk(&world, 2);
+    world
+        .zk_answering("y", hinted(&failed)[0])
+        .await
+        .succeeded();
+    assert_ne!(disk(&world, 2), reused);
 }
