@@ -72,6 +72,21 @@ pub(crate) async fn startup_error(
             .ui
             .status(&format!("the end of the log of server {id}:\n{log}"));
     }
+    if !seen.may_be_bootstrapped()
+        && seen
+            .members
+            .values()
+            .any(|it| it.disk_owners(seen.now).is_some())
+    {
+        let status = command!("kubectl zk status {}", seen.name)
+            .purpose("if you need that data, see how to keep it");
+        let delete = command!("kubectl zk delete {} --delete-data", seen.name).purpose(
+            "if it was deleted, the provisioner has reused its directory; destroy it, and then create the ensemble again",
+        );
+        return error
+            .hint(context.in_namespace(&status))
+            .hint(context.in_namespace(&delete));
+    }
     // An ensemble without data can simply be created anew.
     if seen.may_be_bootstrapped()
         && let Some(step) = incident::cure(&*incident_hints::examine(context, seen).await)

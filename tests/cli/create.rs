@@ -17,7 +17,9 @@ mod setting_spellings;
 mod slow_startup;
 mod startup_failures;
 
+use crate::backup::point_in_time::hinted;
 use crate::fake::World;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::ensemble::Behaviour;
 
 #[tokio::test(start_paused = true)]
@@ -294,4 +296,28 @@ async fn a_terminal_is_told_that_the_creation_has_begun() {
     let said = World::default().zk_answering("", "create zk").await;
     let first = said.succeeded().stderr.lines().next();
     assert_eq!(first, Some("ensemble/zk: creating its objects"), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_reused_directory_leads_to_a_deletion_of_its_data() {
+    let world = World::default();
+    let refusal = PodOutcome::Ended(78, "this disk belongs to 'earlier 1', not to 'new 1'");
+    world
+        .api
+        .store(|it| it.controllers.set_outcome("zk-server-1", refusal));
+    let failed = world.zk("create zk --replicas 1").await;
+    assert!(
+        failed.failed().stderr.contains("reused its directory"),
+        "{failed}"
+    );
+    world
+        .zk(&format!("{} --yes", hinted(&failed).last().unwrap()))
+        .await
+        .succeeded();
+    assert_eq!(
+        world
+            .api
+            .object("persistentvolumeclaims", "data-zk-server-1-0"),
+        None
+    );
 }
