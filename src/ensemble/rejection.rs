@@ -24,6 +24,11 @@ const MIN_ATTEMPTS: i64 = 3;
 /// Rejections have ended after twice their usual interval, but not before this many seconds.
 const MIN_SILENCE: i64 = 60;
 
+/// Whether a log that begins at this Unix time lacks the server's start, and is too short to judge.
+pub(crate) fn is_log_too_short(beginning: i64, started: i64, now: i64) -> bool {
+    started + MIN_ATTEMPTS * ATTEMPT < beginning && now - beginning < MIN_SILENCE
+}
+
 #[derive(Debug)]
 pub(crate) struct Reason {
     pub(crate) evidence: Evidence,
@@ -359,6 +364,8 @@ pub(crate) struct Rejections {
     /// The clients' pods, as far as they were looked up.
     pub(crate) clients: BTreeMap<IpAddr, String>,
     pub(crate) unread_logs: BTreeSet<ServerId>,
+    /// The servers whose logs were rotated too recently to show that a rejection recurs.
+    pub(crate) short_logs: BTreeSet<ServerId>,
 }
 
 pub(crate) fn persistent(mut all: Vec<Rejection>, now: i64) -> Vec<Persistent> {

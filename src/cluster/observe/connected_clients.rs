@@ -1,9 +1,10 @@
 //! Lists the sessions that are connected to a server, and finds the pods that they come from.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::time::Duration;
 
+use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Pod;
 use kube::Api;
 use kube::api::ListParams;
@@ -31,6 +32,14 @@ pub(crate) struct ClientConnection {
     pub(crate) established: Option<i64>,
     /// The negotiated session timeout.
     pub(crate) timeout: Option<Duration>,
+}
+
+impl ClientConnection {
+    /// Whether its login would be in a log that begins at this time.
+    pub(crate) fn is_covered_by(&self, log_beginning: Option<Timestamp>) -> bool {
+        let covers = |log: Timestamp| self.established.is_none_or(|it| log.as_millisecond() <= it);
+        log_beginning.is_some_and(covers)
+    }
 }
 
 /// Why a server's clients are unknown.
@@ -63,40 +72,33 @@ impl Cluster {
         }
     }
 
-    /// Returns the sessions whose SASL login is in a server's log. No command reports logins.
-    pub(crate) async fn sasl_sessions(&self, pod: &observed::Pod) -> Option<BTreeSet<u64>> {
-        self.logged_sessions(pod, log_lines::SASL_LOGIN.text, "")
-            .await
+    /// Returns the sessions whose SASL login is in a server's log, with their users. No command reports logins.
+    pub(crate) async fn sasl_sessions(&self, pod: &observed::Pod) -> Option<BTreeMap<u64, String>> {
+        let logins = self.search_log(pod, None, |_, line| {
+            let (before, after) = line.trim_end().split_once(log_lines::SASL_LOGIN.text)?;
+            let user = after.split_once(": ").map_or("", |(_, user)| user);
+            Some((session_id(before.rsplit(' ').next()?)?, user.to_owned()))
+        });
+        logins.await.map(BTreeMap::from_iter)
     }
 
-    /// Returns the addresses of the clients that are logged in with SASL as this user.
+    /// Returns the addresses of the clients that may be logged in with SASL as this user, and whether
+    /// the log shows that they are.
     pub(crate) async fn sasl_clients(
         &self,
         pod: &observed::Pod,
         user: &str,
-    ) -> Option<Vec<IpAddr>> {
-        let sessions = self
-            .logged_sessions(pod, log_lines::SASL_LOGIN.text, &format!(": {user}"))
-            .await?;
+    ) -> Option<Vec<(IpAddr, bool)>> {
+        let logins = self.sasl_sessions(pod).await?;
+        let beginning = self.log_beginning(pod).await;
         let all = self.client_connections(pod).await.ok()?.into_iter();
-        Some(
-            all.filter(|it| sessions.contains(&it.session) && !it.address.is_loopback())
-                .map(|it| it.address)
-                .collect(),
-        )
-    }
-
-    async fn logged_sessions(
-        &self,
-        pod: &observed::Pod,
-        event: &str,
-        ending: &str,
-    ) -> Option<BTreeSet<u64>> {
-        let logins = self.search_log(pod, None, |_, line| {
-            let (before, _) = line.trim_end().strip_suffix(ending)?.split_once(event)?;
-            session_id(before.rsplit(' ').next()?)
+        let found = all.filter(|it| !it.address.is_loopback()).filter_map(|it| {
+            match logins.get(&it.session) {
+                Some(name) => (name == user).then_some((it.address, true)),
+                None => (!it.is_covered_by(beginning)).then_some((it.address, false)),
+            }
         });
-        logins.await.map(BTreeSet::from_iter)
+        Some(found.collect())
     }
 
     /// Returns the Unix times, in milliseconds, at which a server accepted a client's certificate.

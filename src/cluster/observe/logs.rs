@@ -122,6 +122,24 @@ impl Cluster {
         tokio::time::timeout(SEARCH_TIMEOUT, read).await.ok()?
     }
 
+    /// Returns the time of the first line of a server's log. The kubelet serves only the newest file
+    /// of a rotated log, which proves nothing about earlier times.
+    pub(crate) async fn log_beginning(&self, pod: &observed::Pod) -> Option<Timestamp> {
+        let params = LogParams {
+            container: Some(pod.container.clone()),
+            limit_bytes: Some(100),
+            timestamps: true,
+            ..LogParams::default()
+        };
+        let pods: Api<Pod> = self.api();
+        let text = tokio::time::timeout(SEARCH_TIMEOUT, pods.logs(&pod.name, &params))
+            .await
+            .ok()?
+            .ok()?;
+        let first = text.lines().find_map(parse_line).map(|(time, _)| time);
+        first.or(Timestamp::from_second(self.api_time()).ok())
+    }
+
     /// Opens a log stream. Fails if the container has not run yet, or the requested previous
     /// instance does not exist.
     pub(crate) async fn open_log(

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::future::join_all;
+use futures::join;
+use tokio::time::timeout;
 
 use crate::cluster::Cluster;
 use crate::cluster::observe::logs::Since;
@@ -21,18 +23,29 @@ impl Cluster {
             namespace: seen.namespace.clone(),
             ..self.clone()
         };
-        let reads = seen
-            .pods_with_logs()
-            .map(async |(id, pod)| (id, cluster.logged_rejections(id, pod).await));
+        // The nodes date the lines, and the API server's clock is the closest to theirs.
+        let now = seen.now + self.clock_offset();
+        let reads = seen.pods_with_logs().map(async |(id, pod)| {
+            let beginning = timeout(self.deadline() * 2, cluster.log_beginning(pod));
+            let (read, beginning) = join!(cluster.logged_rejections(id, pod), beginning);
+            let times = beginning
+                .ok()
+                .flatten()
+                .map(|it| (it.as_second(), pod.running_since.unwrap_or(0)));
+            (id, read.zip(times))
+        });
         let (mut logged, mut found) = (Vec::new(), Rejections::default());
         for (id, read) in join_all(reads).await {
-            match read {
-                Some(read) => logged.extend(read),
-                None => found.unread_logs.extend([id]),
-            }
+            let Some((read, (beginning, started))) = read else {
+                found.unread_logs.insert(id);
+                continue;
+            };
+            logged.extend(read);
+            found
+                .short_logs
+                .extend(rejection::is_log_too_short(beginning, started, now).then_some(id));
         }
-        // The nodes date the lines, and the API server's clock is the closest to theirs.
-        found.persistent = rejection::persistent(logged, seen.now + self.clock_offset());
+        found.persistent = rejection::persistent(logged, now);
         found
             .persistent
             .retain(|it| !(it.reason.is_caused_by_plugin && seen.is_third_party()));
@@ -56,8 +69,6 @@ impl Cluster {
             line.clone_into(&mut previous);
             found
         });
-        tokio::time::timeout(self.deadline() * 2, search)
-            .await
-            .ok()?
+        timeout(self.deadline() * 2, search).await.ok()?
     }
 }

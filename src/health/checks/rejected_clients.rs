@@ -105,6 +105,12 @@ fn unknown_reason(seen: &Observed) -> Option<String> {
             "the log of {whose} could not be read in time (get pods/log)"
         ));
     }
+    if !logged.short_logs.is_empty() {
+        let whose = servers(logged.short_logs.iter().copied());
+        return Some(format!(
+            "the log of {whose} was rotated less than a minute ago"
+        ));
+    }
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let setting = pods.find_map(|pod| {
         let mut lines = REASONS.iter().filter_map(Reason::line);

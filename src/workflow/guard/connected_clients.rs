@@ -1,7 +1,10 @@
 //! Lists the clients of the servers that a transition makes stricter.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::time::Duration;
+
+use jiff::Timestamp;
 
 use crate::cluster::observe::connected_clients::ListingError;
 use crate::engine::Context;
@@ -27,26 +30,6 @@ use crate::workflow::guard::verdict::Route;
 
 /// The time allowed for every server to list its clients.
 const SETTLE_TIMEOUT: Duration = Duration::from_secs(60);
-
-/// The sessions whose login of one scheme is in a server's log.
-#[derive(Default)]
-struct Logins {
-    sessions: BTreeSet<u64>,
-    /// Whether the log would have any other login too.
-    is_complete: bool,
-}
-
-impl Logins {
-    const NONE: Self = Self {
-        sessions: BTreeSet::new(),
-        is_complete: true,
-    };
-
-    fn has(&self, session: u64) -> Option<bool> {
-        let is_logged = self.sessions.contains(&session);
-        (is_logged || self.is_complete).then_some(is_logged)
-    }
-}
 
 /// Retries while servers start or elect a leader, as they do right after an interrupted update.
 /// With `--force`, a server that does not answer is left out. `of_all` also lists the clients of
@@ -135,13 +118,16 @@ async fn list_once(
             }
             doubt.is_none()
         };
-        let mut logins = Logins::NONE;
+        // A login that is not logged is absent only if the log is complete since the connection began.
+        let (mut logins, mut is_complete, mut beginning) =
+            (BTreeMap::new(), true, Some(Timestamp::MIN));
         if (pod.security.has_sasl || pod.security.has_own_jaas)
             && restrictions.iter().any(|it| it.depends_on_sasl())
         {
             let found = context.cluster.sasl_sessions(pod).await;
-            logins.is_complete = is_conclusive(&log_lines::SASL_LOGIN, found.is_some());
-            logins.sessions = found.unwrap_or_default();
+            is_complete = is_conclusive(&log_lines::SASL_LOGIN, found.is_some());
+            logins = found.unwrap_or_default();
+            beginning = context.cluster.log_beginning(pod).await;
         }
         let others = connections
             .iter()
@@ -162,18 +148,22 @@ async fn list_once(
             let found = context.cluster.certificate_logins(&seen.name, pod).await;
             if is_conclusive(&log_lines::CERTIFICATE_LOGIN, found.is_some()) {
                 anonymous = without_certificate(&secure, &found.unwrap_or_default());
+                beginning = context.cluster.log_beginning(pod).await;
             }
         }
-        clients.extend(others.map(|connection| Client {
-            server,
-            address: connection.address,
-            facts: ClientFacts {
-                uses_tls_port: connection.uses_tls_port,
-                trusts_next_issuer,
-                lacks_certificate: anonymous.contains(&connection.session),
-
-                has_sasl_login: logins.has(connection.session),
-            },
+        clients.extend(others.map(|connection| {
+            Client {
+                server,
+                address: connection.address,
+                facts: ClientFacts {
+                    uses_tls_port: connection.uses_tls_port,
+                    trusts_next_issuer,
+                    lacks_certificate: anonymous.contains(&connection.session)
+                        && connection.is_covered_by(beginning),
+                    has_sasl_login: Some(logins.contains_key(&connection.session))
+                        .filter(|it| *it || is_complete && connection.is_covered_by(beginning)),
+                },
+            }
         }));
     }
     Ok(clients)

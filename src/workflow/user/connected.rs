@@ -1,6 +1,6 @@
 //! Describes the clients that are logged in as a user.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use crate::engine::Context;
 use crate::ensemble::Observed;
@@ -14,11 +14,15 @@ pub(crate) async fn sasl_clients(
     user: &str,
 ) -> Option<String> {
     let Context { ui, cluster } = context;
-    let (mut addresses, mut clients) = (BTreeSet::new(), Vec::new());
+    let (mut addresses, mut clients) = (BTreeMap::<_, bool>::new(), Vec::new());
     for (member, _) in seen.serving() {
         let Some(pod) = &member.pod else { continue };
         match cluster.sasl_clients(pod, user).await {
-            Some(found) => addresses.extend(found),
+            Some(found) => {
+                for (address, is_logged) in found {
+                    *addresses.entry(address).or_default() |= is_logged;
+                }
+            }
             None => ui.warning(&format!(
                 "the SASL clients of server {} are unknown, because its connections or its log \
                  could not be read (get pods/log)",
@@ -26,10 +30,17 @@ pub(crate) async fn sasl_clients(
             )),
         }
     }
-    for address in addresses.iter().take(MAX_NAMED) {
-        clients.push(match cluster.pod_with_address(*address).await {
+    let mut addresses = Vec::from_iter(addresses);
+    addresses.sort_by_key(|(_, is_logged)| !is_logged);
+    for &(address, is_logged) in addresses.iter().take(MAX_NAMED) {
+        let client = match cluster.pod_with_address(address).await {
             Some(pod) => format!("{address} (pod {pod})"),
             None => address.to_string(),
+        };
+        clients.push(if is_logged {
+            client
+        } else {
+            format!("perhaps {client}, whose login is older than its server's log")
         });
     }
     if MAX_NAMED < addresses.len() {

@@ -101,3 +101,31 @@ async fn the_plugins_own_session_at_a_third_party_is_no_client() {
         assert_eq!(result(&world, "rejected-clients").await["result"], expected);
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_rotated_log_gives_no_all_clear() {
+    let world = created("--tls --sasl").await;
+    world.zk("user create zk app --yes").await.succeeded();
+    run_client_in(&world, "default");
+    for is_rotated in [false, true] {
+        world
+            .api
+            .store(|it| it.rotated = is_rotated.then(Timestamp::now));
+        let found = result(&world, "rejected-clients").await;
+        assert_eq!(found["result"], if is_rotated { "unknown" } else { "ok" });
+        let passwd = world.zk("user passwd zk app --dry-run").await;
+        assert_eq!(
+            passwd
+                .stderr
+                .contains("perhaps 10.99.0.1 (pod default/web)"),
+            is_rotated,
+            "{passwd}"
+        );
+        let required = world.zk("update zk --require-auth sasl --dry-run").await;
+        assert_eq!(
+            required.stderr.contains("has no SASL login"),
+            !is_rotated,
+            "{required}"
+        );
+    }
+}

@@ -35,6 +35,8 @@ pub(crate) struct Store {
     pub(crate) controllers: Controllers,
     /// The default container log.
     pub(crate) log: &'static str,
+    /// The time at which the kubelet last rotated the logs.
+    pub(crate) rotated: Option<Timestamp>,
     /// The logs of specific pods.
     pub(crate) logs: BTreeMap<&'static str, &'static str>,
     /// The maximum page size of list responses.
@@ -69,6 +71,10 @@ impl Store {
         self.fewest_running = self.fewest_running.map(|it| it.min(running.count()));
         match asked.verb {
             "list" => self.list(asked),
+            "get" if asked.parameter("limitBytes") == Some("100") => (
+                200,
+                format!("{} the first line\n", self.rotated.unwrap_or_default()).into(),
+            ),
             "get" if key(asked).2.ends_with("/log") => (200, self.log(&key(asked).2).into()),
             "get" if asked.resource == "version" => (200, json!({"gitVersion": "v1.36.0"})),
             "get" if asked.resource == "discovery" => {
