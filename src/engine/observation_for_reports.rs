@@ -362,6 +362,9 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         if depth >= Depth::Diagnostics {
             Box::pin(add_diagnostics(context, seen)).await;
             Box::pin(cluster.add_schedule_access(seen)).await;
+            if !seen.is_managed() {
+                Box::pin(cluster.add_data_directories(seen)).await;
+            }
             if seen.is_third_party() {
                 Box::pin(cluster.add_third_party_disks(seen)).await;
             }

@@ -240,7 +240,7 @@ registry! {
             .when(&defaults::PRECONDITIONS),
         check(&defaults::OLD_DEFAULTS, Outside, Harmless, Any)
             .when(&defaults::PRECONDITIONS),
-        check(&volumes::DATA_IN_PODS, Planned, Checked, Any),
+        check(&volumes::DATA_IN_PODS, Planned, Checked, Any).when(&volumes::DIRECTORY_PRECONDITIONS),
     ]
     { title: "Load and surroundings", is_of_status: false, is_of_hand_made: false } [
         check(&heap::HEAP_OVER_LIMIT, Planned, Checked, Any)

@@ -117,6 +117,10 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
             .iter()
             .flatten()
             .any(container_ports_and_failures::outlives_pod),
+        volume_mounts: container
+            .map(|it| container_ports_and_failures::volume_mounts(spec, it))
+            .unwrap_or_default(),
+        data_directories: Vec::new(),
         mounts: container
             .map(|it| container_ports_and_failures::mounts(spec, it))
             .unwrap_or_default(),

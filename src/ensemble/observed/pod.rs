@@ -5,6 +5,7 @@ use crate::ensemble::Quantity;
 use crate::ensemble::intent::pod_template::references::Reference;
 use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::observed::tls_client_credentials;
+use crate::ensemble::znode_path::is_below;
 
 /// A server's pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -17,6 +18,10 @@ pub struct Pod {
     pub(crate) version: String,
     /// Whether the pod has no persistent volume, so that its data is deleted with it.
     pub(crate) has_no_disk: bool,
+    /// The paths of the server's mounts, and whether each volume outlives the pod.
+    pub(crate) volume_mounts: Vec<(String, bool)>,
+    /// Where a server of another maker writes its snapshots and its logs. It is empty unless it has told.
+    pub(crate) data_directories: Vec<String>,
     /// The mount paths of the server container's writable claims.
     pub(crate) mounts: Vec<String>,
     /// Whether the server container has no readiness probe.
@@ -96,6 +101,31 @@ pub struct Pod {
 }
 
 impl Pod {
+    /// Returns the innermost mount that holds a directory.
+    fn mount_of(&self, directory: &str) -> Option<&(String, bool)> {
+        let around = self
+            .volume_mounts
+            .iter()
+            .filter(|(path, _)| is_below(directory, path.trim_end_matches('/')));
+        around.max_by_key(|(path, _)| path.len())
+    }
+
+    /// Records where the server writes, and forgets the claims that hold neither directory.
+    pub(crate) fn set_data_directories(&mut self, directories: [String; 2]) {
+        let used = directories
+            .each_ref()
+            .map(|it| self.mount_of(it).map(|(path, _)| path.clone()));
+        self.mounts
+            .retain(|it| used.iter().flatten().any(|path| path == it));
+        self.data_directories = directories.into();
+    }
+
+    /// Returns a data directory that is deleted with the pod.
+    pub(crate) fn lost_directory(&self) -> Option<&str> {
+        let mut all = self.data_directories.iter().map(String::as_str);
+        all.find(|it| self.mount_of(it).is_none_or(|(_, lasts)| !lasts))
+    }
+
     pub(crate) fn owner_ref(&self) -> Option<ObjectRef<'_>> {
         ObjectRef::parse(self.owner.as_ref()?)
     }

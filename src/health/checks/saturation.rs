@@ -10,6 +10,7 @@ use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::incident::RECENT_SECONDS;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::suggestion::command;
+use crate::health::checks::volumes;
 use crate::health::danger::high_usage_percent;
 use crate::health::election_causes;
 use crate::health::finding::Severity;
@@ -66,15 +67,18 @@ pub(super) const DISK_PRECONDITIONS: Preconditions = Preconditions {
             it.pod.as_ref().is_some_and(|it| !it.mounts.is_empty())
                 && claim_size(seen, it).zip(size).is_none()
         };
-        let id = seen
+        let member = seen
             .members
             .values()
             .find(is_unknown)
-            .filter(|_| seen.is_third_party())?
-            .id;
-        Some(format!(
-            "the claim of server {id} could not be read, or it answers no dirs"
-        ))
+            .filter(|_| seen.is_third_party());
+        let unread = member.map(|it| {
+            format!(
+                "the claim of server {} could not be read, or it answers no dirs",
+                it.id
+            )
+        });
+        unread.or_else(|| volumes::unknown_directories(seen))
     },
 };
 

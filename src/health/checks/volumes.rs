@@ -9,6 +9,7 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::notation::Consent;
+use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::inspection::Volume;
 use crate::ensemble::settings::servers::REPLICAS;
 use crate::ensemble::settings::servers::STORAGE;
@@ -18,6 +19,7 @@ use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
+use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
@@ -29,13 +31,29 @@ pub(super) const DATA_IN_PODS: Rule = Rule {
     check: data_in_pods,
 };
 
-/// Reports pods without a persistent volume. Only informational if the ensemble was created as
+pub(super) const DIRECTORY_PRECONDITIONS: Preconditions = Preconditions {
+    applies: |_, _| true,
+    unknown_reason: |_, seen| unknown_directories(seen),
+};
+
+pub(super) fn unknown_directories(seen: &Observed) -> Option<String> {
+    let is_unknown = |pod: &Pod| !pod.has_no_disk && pod.data_directories.is_empty();
+    let mut members = seen.members.values().filter(|_| !seen.is_managed());
+    let id = members
+        .find(|it| it.pod.as_ref().is_some_and(is_unknown))?
+        .id;
+    Some(format!(
+        "server {id} tells where it writes neither through conf nor through its AdminServer"
+    ))
+}
+
+/// Reports data that is on no persistent volume. Only informational if the ensemble was created as
 /// ephemeral.
 fn data_in_pods(seen: &Observed) -> Vec<Case> {
     let is_asked_for = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
     let has_none = |member: &Member| {
         let pod = member.pod.as_ref();
-        pod.is_some_and(|pod| is_asked_for || pod.has_no_disk)
+        pod.is_some_and(|pod| is_asked_for || pod.has_no_disk || pod.lost_directory().is_some())
     };
     let without = seen.members.values().filter(|it| has_none(it));
     let without: Vec<ServerId> = without.map(|member| member.id).collect();
@@ -47,7 +65,14 @@ fn data_in_pods(seen: &Observed) -> Vec<Case> {
         _ => ("keep their data in their pods", "a pod"),
     };
     let whose = servers(without.iter().copied());
-    let what = format!("{whose} {keep}: when {each} is deleted, its data is gone");
+    let directory = seen
+        .members
+        .values()
+        .find_map(|it| it.pod.as_ref()?.lost_directory());
+    let because = directory
+        .map(|it| format!(", because no lasting volume holds {it}"))
+        .unwrap_or_default();
+    let what = format!("{whose} {keep}{because}: when {each} is deleted, its data is gone");
     let case = Case::new(what).about(without);
     vec![if is_asked_for {
         case.with_severity(Severity::Info)

@@ -78,6 +78,20 @@ pub(crate) fn is_named_zookeeper(container: &Container) -> bool {
     container.name.contains("zookeeper") || image.is_some_and(|image| image.contains("zookeeper"))
 }
 
+/// Returns the paths of a container's mounts, and whether each volume outlives the pod.
+pub(crate) fn volume_mounts(pod: &PodSpec, container: &Container) -> Vec<(String, bool)> {
+    let lasts = |name: &str| {
+        pod.volumes
+            .iter()
+            .flatten()
+            .any(|it| it.name == name && outlives_pod(it))
+    };
+    let mounts = container.volume_mounts.iter().flatten();
+    mounts
+        .map(|it| (it.mount_path.clone(), lasts(&it.name)))
+        .collect()
+}
+
 /// Returns the paths at which a container mounts writable claims.
 pub(crate) fn mounts(pod: &PodSpec, container: &Container) -> Vec<String> {
     let claims = pod
