@@ -8,6 +8,7 @@ pub(crate) mod backups;
 mod copied_namespace;
 mod defaults;
 pub(crate) mod disk_forecast;
+mod disk_risks;
 mod disruption_budget;
 pub(crate) mod diverged_data;
 pub(crate) mod drift;
@@ -241,6 +242,8 @@ registry! {
         check(&defaults::OLD_DEFAULTS, Outside, Harmless, Any)
             .when(&defaults::PRECONDITIONS),
         check(&volumes::DATA_IN_PODS, Planned, Checked, Any).when(&volumes::DIRECTORY_PRECONDITIONS),
+        check(&disk_risks::DISKS_ON_ONE_NODE, Outside, Harmless, Any).when(&disk_risks::NODE_PRECONDITIONS),
+        check(&disk_risks::RESTORED_DISK, Outside, Harmless, Any),
     ]
     { title: "Load and surroundings", is_of_status: false, is_of_hand_made: false } [
         check(&heap::HEAP_OVER_LIMIT, Planned, Checked, Any)

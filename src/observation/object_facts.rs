@@ -250,6 +250,12 @@ pub(crate) fn claim(claim: &PersistentVolumeClaim) -> observed::Claim {
         name: claim.metadata.name.clone().unwrap_or_default(),
         uid: claim.metadata.uid.clone().unwrap_or_default(),
         version: claim.metadata.resource_version.clone().unwrap_or_default(),
+        source: claim.spec.as_ref().and_then(|spec| {
+            let local = spec.data_source.as_ref().map(|it| (&it.kind, &it.name));
+            let (kind, name) =
+                local.or(spec.data_source_ref.as_ref().map(|it| (&it.kind, &it.name)))?;
+            Some(format!("{kind} {name}"))
+        }),
         deleting: claim.metadata.deletion_timestamp.is_some(),
         marked: annotations.is_some_and(|all| all.contains_key(labels::FOUNDED)),
         uuid: annotations.and_then(|all| all.get(labels::FOUNDED).cloned()),

@@ -104,6 +104,7 @@ mod tests {
         for member in seen.members.values_mut() {
             let goes = ids.contains(&member.id.get());
             member.claim = Some(Claim {
+                source: None,
                 uuid: None,
                 name: format!("data-zk-server-{}-0", member.id),
                 uid: "u".to_owned(),

@@ -176,6 +176,7 @@ mod tests {
         assert_eq!(classify_change(&replace, &seen), ChangeState::Over);
         let member = seen.members.get_mut(&id).unwrap();
         member.claim = Some(Claim {
+            source: None,
             uuid: None,
             name: "data-zk-server-3-0".to_owned(),
             uid: "u".to_owned(),

@@ -13,6 +13,8 @@ pub(crate) struct Claim {
     /// The `resourceVersion`. A change that relies on the disk fences it by writing to the claim
     /// first.
     pub(crate) version: String,
+    /// The snapshot or claim from which its volume was filled, as `KIND NAME`.
+    pub(crate) source: Option<String>,
     /// Whether the claim is terminating. It is then deleted as soon as its pod is.
     pub(crate) deleting: bool,
     /// Whether the claim has the bootstrap annotation. A claim created later lacks it until the

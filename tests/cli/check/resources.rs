@@ -3,7 +3,9 @@
 use serde_json::Value;
 use serde_json::json;
 
+use crate::check::overload::result;
 use crate::fake::World;
+use crate::security::created;
 
 async fn checked(world: &World, id: &str) -> Value {
     let said = world
@@ -63,4 +65,19 @@ async fn the_advised_heap_fits_the_admitted_limit() {
     type_fix(&world, "heap-over-limit").await;
     admit(&world, lowered);
     assert_eq!(checked(&world, "heap-over-limit").await["result"], "ok");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_claim_from_a_volume_snapshot_is_replaced_by_the_printed_command() {
+    let world = created("").await;
+    world.api.store(|store| {
+        store.change("persistentvolumeclaims", "data-zk-server-1-0", |it| {
+            it["spec"]["dataSource"] = json!({"kind": "VolumeSnapshot", "name": "nightly"});
+        });
+    });
+    let found = result(&world, "restored-disk").await;
+    assert_eq!(found["result"], "warning", "{found}");
+    let fix = found["fix"].as_str().unwrap().replace("kubectl zk ", "");
+    world.zk_answering("y", &fix).await.succeeded();
+    assert_eq!(result(&world, "restored-disk").await["result"], "ok");
 }

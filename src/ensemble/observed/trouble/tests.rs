@@ -86,6 +86,7 @@ fn pods_without_a_node() {
         false,
     );
     let claim = Claim {
+        source: None,
         uuid: None,
         version: String::new(),
         name: "data".to_owned(),

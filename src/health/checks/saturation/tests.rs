@@ -14,6 +14,7 @@ fn findings_with(rule: &Rule, monitor: Monitor) -> Vec<String> {
     fixture::response_mut(member).monitor = Some(monitor);
     member.pod.as_mut().unwrap().running_since = Some(10_000);
     member.claim = Some(Claim {
+        source: None,
         uuid: None,
         name: "data-zk-server-1-0".to_owned(),
         uid: String::new(),

@@ -115,6 +115,7 @@ impl World {
 
 fn claim(id: ServerId, server: &Server) -> Claim {
     Claim {
+        source: None,
         uuid: None,
         version: String::new(),
         name: format!("data-zk-server-{id}-0"),
