@@ -22,6 +22,9 @@ use crate::backup::snappy::SnappyDecoder;
 /// A file may be compressed again on its way, by a web server for example.
 const MAX_LAYERS: usize = 3;
 
+/// The default of the library, and of `zstd -d`.
+const MAX_ZSTD_WINDOW_MIB: u32 = 128;
+
 /// `xz -9` needs 65 MiB to decompress.
 const MAX_XZ_MEMORY_KIB: u32 = 256 << 10;
 
@@ -129,9 +132,17 @@ impl<R: Read> Read for Decoded<R> {
         if buffer.is_empty() {
             return Ok(0);
         }
-        self.1
-            .read(buffer)
-            .map_err(|why| ReadError::decoding(self.0, why).into())
+        let explain = |why: io::Error| match self.0 {
+            Format::Xz if why.kind() == io::ErrorKind::OutOfMemory => {
+                ReadError::Window(self.0, MAX_XZ_MEMORY_KIB >> 10)
+            }
+            // The library has no kind for this error.
+            Format::Zstd if why.to_string().contains("requires too much memory") => {
+                ReadError::Window(self.0, MAX_ZSTD_WINDOW_MIB)
+            }
+            _ => ReadError::decoding(self.0, why),
+        };
+        self.1.read(buffer).map_err(|why| explain(why).into())
     }
 }
 

@@ -97,6 +97,10 @@ fn wrapper(listing: &Listing, is_folder: bool) -> Result<Layout<'_>, ReadError> 
         .values()
         .filter(|it| it.format.is_readable())
         .collect();
+    let is_in_log_folder = |it: &&&Entry| matches!(Role::of(split(it.folder()).1), Role::Log(_));
+    if let Some(log) = readable.iter().find(is_in_log_folder) {
+        return Err(ReadError::LogFolders(log.folder().to_owned()));
+    }
     match readable[..] {
         [] => Err(ReadError::NoData(listing.examples.clone())),
         // The file names that `backup` generates sort by time.

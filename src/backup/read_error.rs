@@ -41,6 +41,8 @@ pub(crate) enum ReadError {
     /// The input exceeds a limit in `docs/limits.md`.
     #[error("{0}")]
     Limit(String),
+    #[error("it is {0} that needs more memory to decompress than the limit of {1} MiB")]
+    Window(Format, u32),
     #[error("{name} is a link to {target}, which is missing")]
     Link { name: String, target: String },
     /// Holds some of the files that were found instead.
@@ -48,6 +50,8 @@ pub(crate) enum ReadError {
     NoData(Vec<String>),
     #[error("it is a folder with archives in it: name one of them")]
     Archives(Vec<String>),
+    #[error("it has a folder for each transaction log, such as {0}, as Exhibitor stores them")]
+    LogFolders(String),
     #[error("it has the data of several servers, in {0} and {1}")]
     SeveralServers(String, String),
     #[error("it has more than one backup or data directory: {0} and {1}")]
@@ -123,9 +127,12 @@ impl ReadError {
     pub(crate) fn is_damage(&self) -> bool {
         match self {
             Self::InFile(_, inner) => inner.is_damage(),
-            Self::Io(_) | Self::TempFolder(..) | Self::Limit(_) | Self::NoKey | Self::WrongKey => {
-                false
-            }
+            Self::Io(_)
+            | Self::TempFolder(..)
+            | Self::Limit(_)
+            | Self::Window(..)
+            | Self::NoKey
+            | Self::WrongKey => false,
             _ => true,
         }
     }
@@ -182,6 +189,11 @@ impl ReadError {
             }
             Self::OnlyOldData(..) => {
                 "to use the older data, name its folder; unpack an archive first"
+            }
+            Self::Window(Format::Xz, _) => "decompress it with xz -d, and name the result",
+            Self::Window(..) => "decompress it with zstd -d -M2048MB, and name the result",
+            Self::LogFolders(_) => {
+                "copy the newest file of each folder log.ZXID into one new folder, as log.ZXID.gz, and name that folder"
             }
             Self::Limit(_) => "check that you named the right file",
             Self::Link { .. } => "copy the data again and follow links: tar -h, or cp -L",

@@ -16,6 +16,9 @@ pub enum Malformed {
     /// A length or count below −1.
     #[error("a length of {0}")]
     Length(i32),
+    /// A length or count, and the plugin's limit for it.
+    #[error("a length of {0}, where the plugin's limit is {1}")]
+    Excess(usize, usize),
     /// A string that is not UTF-8.
     #[error("a text that is not UTF-8")]
     Text,

@@ -54,6 +54,9 @@ impl RecordBuffer {
             {
                 Ok(None)
             }
+            Err(Malformed::Truncated { needed, .. }) => {
+                Err(Malformed::Excess(needed.max(rest.len()), MAX_RECORD_SIZE))
+            }
             Err(malformed) => Err(malformed),
         }
     }
@@ -94,6 +97,6 @@ mod tests {
         let mut incoming = RecordBuffer::default();
         incoming.push(&i32::MAX.to_be_bytes());
         let read = incoming.take(|decoder| decoder.buffer().map(|_| ()));
-        assert!(matches!(read, Err(Malformed::Truncated { .. })), "{read:?}");
+        assert!(matches!(read, Err(Malformed::Excess(..))), "{read:?}");
     }
 }

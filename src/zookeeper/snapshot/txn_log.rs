@@ -183,6 +183,12 @@ fn record(log: &mut impl Read, last: i64) -> Result<ControlFlow<Ending, Vec<u8>>
     let length = match usize::try_from(length) {
         _ if matches!(length, -1 | 0) => return Ok(Break(Ending::Torn)),
         Ok(bytes) if bytes <= MAX_RECORD_SIZE => bytes,
+        Ok(bytes) => {
+            return Err(BadLog::Malformed(
+                last,
+                Malformed::Excess(bytes, MAX_RECORD_SIZE),
+            ));
+        }
         _ => return Err(BadLog::Malformed(last, Malformed::Length(length))),
     };
     let sum = u32::try_from(sum).map_err(|_| BadLog::Sum(last))?;

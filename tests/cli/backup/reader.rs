@@ -509,3 +509,17 @@ async fn a_snapshot_with_a_later_zxid_in_its_name_is_noticed() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_sound_file_that_cannot_be_read_as_it_is_leads_to_one_that_can() {
+    let packed = |packer: &str| format!("tar -c in | {packer} >out");
+    let exhibitor = "for log in $(find in -name 'log.*'); do to=out/${log##*/}; mkdir -p $to; gzip <$log >$to/1700000000000; done";
+    for (script, why) in [
+        (packed("zstd --long=30"), "limit of 128 MiB"),
+        (packed("xz --lzma2=dict=300MiB,mf=hc3"), "limit of 256 MiB"),
+        (exhibitor.to_owned(), "a folder for each transaction log"),
+    ] {
+        let said = verdicts(DISK, &[&script]).await;
+        assert!(said.contains(why) && !said.contains("damaged"), "{said}");
+    }
+}
