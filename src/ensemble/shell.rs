@@ -43,6 +43,7 @@ impl Shell {
     fn quote(self, text: &str) -> String {
         let is_special = text.contains(NEVER_LITERAL);
         match self {
+            Self::Posix | Self::GitBash if text.contains(is_unprintable) => quote_bytes(text),
             Self::Posix => quote_posix(text),
             _ if is_plain(text) && !is_special => text.to_owned(),
             Self::GitBash if is_special || text.contains(['\\', '!']) => quote_posix(text),
@@ -75,10 +76,31 @@ pub(crate) fn quote_posix(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }
 
+/// Covers all characters that the output shows as an escape sequence.
+fn is_unprintable(c: char) -> bool {
+    c.escape_debug().nth(1) == Some('u')
+}
+
 pub(crate) fn is_plain(text: &str) -> bool {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:,@%+=".contains(c);
     // zsh expands a word that begins with `=`.
     !text.is_empty() && !text.starts_with('=') && text.chars().all(plain)
+}
+
+/// Spells out the characters that the output would escape. Not every shell has `$'…'`.
+fn quote_bytes(text: &str) -> String {
+    let part = |c: char| {
+        if !is_unprintable(c) {
+            return c.to_string().replace('\'', r"'\''");
+        }
+        let octal = c
+            .to_string()
+            .into_bytes()
+            .into_iter()
+            .map(|it| format!("\\{it:03o}"));
+        format!("'\"$(printf '{}')\"'", String::from_iter(octal))
+    };
+    format!("'{}'", String::from_iter(text.chars().map(part)))
 }
 
 fn quote_cmd(text: &str) -> String {

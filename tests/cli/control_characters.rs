@@ -4,6 +4,7 @@
 use serde_json::Value;
 use serde_json::json;
 
+use crate::backup::point_in_time::hinted;
 use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::controllers::PodOutcome;
@@ -267,4 +268,26 @@ async fn the_servers_answers() {
     }
     let raw = world.zk("exec zk envi --id 1").await;
     assert!(raw.stdout.contains(EVIL), "a pipe gets every byte: {raw}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_shell_reads_a_deceptive_name_back_from_a_hint() {
+    let path = "/it's\u{202e}a\u{2028}";
+    let missing = World::with_zk()
+        .await
+        .zk(&format!("znode get zk \"{path}\""))
+        .await;
+    harmless(path, &missing);
+    let script = format!("printf '%s\\n' {}", hinted(&missing).last().unwrap());
+    let words = std::process::Command::new("sh")
+        .args(["-c", &script])
+        .output()
+        .unwrap();
+    assert!(
+        String::from_utf8(words.stdout)
+            .unwrap()
+            .lines()
+            .any(|it| it == path),
+        "{missing}"
+    );
 }
