@@ -1,6 +1,7 @@
 //! Control characters in untrusted text (names, messages, responses) are escaped before they reach
 //! the terminal.
 
+use kubectl_zk::testing::Acl;
 use serde_json::Value;
 use serde_json::json;
 
@@ -275,7 +276,7 @@ async fn a_shell_reads_a_deceptive_name_back_from_a_hint() {
     let path = "/it's\u{202e}a\u{2028}";
     let missing = World::with_zk()
         .await
-        .zk(&format!("znode get zk \"{path}\""))
+        .typed(&format!("znode get zk \"{path}\""))
         .await;
     harmless(path, &missing);
     let script = format!("printf '%s\\n' {}", hinted(&missing).last().unwrap());
@@ -290,4 +291,24 @@ async fn a_shell_reads_a_deceptive_name_back_from_a_hint() {
             .any(|it| it == path),
         "{missing}"
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_newline_in_a_user_name_hides_no_acl_entry() {
+    let world = World::with_zk().await;
+    let digest = Acl {
+        scheme: "digest".to_owned(),
+        id: "a\nb:hash".to_owned(),
+        ..Acl::world(1)
+    };
+    world
+        .servers
+        .tree(|it| it.znode("/a").acl = vec![digest, Acl::world(31)]);
+    for verb in ["get zk /a", "audit zk"] {
+        let listed = world.zk(&format!("znode acl {verb}")).await;
+        assert!(
+            listed.stdout.contains("a^Jb") && listed.stdout.contains("world:anyone:cdrwa"),
+            "{listed}"
+        );
+    }
 }

@@ -6,6 +6,7 @@ use serde::Serialize;
 use crate::ui::Cell;
 use crate::ui::Table;
 use crate::ui::View;
+use crate::ui::terminal::escape;
 use crate::view::API_VERSION;
 
 /// The ACLs of znodes.
@@ -53,7 +54,7 @@ impl View for AclList {
     fn table(&self, _: bool) -> Table {
         let mut table = Table::new(["PATH", "ACL"]);
         for item in &self.items {
-            table.row([&item.path, &item.acl.join(",")].map(Cell::new));
+            table.row([&item.path, &escape::name(&item.acl.join(","))].map(Cell::new));
         }
         table
     }
@@ -115,7 +116,7 @@ impl View for AuditView {
                     &item.path,
                     &item.nodes.to_string(),
                     &item.problems.join(","),
-                    &item.acl.join(","),
+                    &escape::name(&item.acl.join(",")),
                 ]
                 .map(Cell::new),
             );
