@@ -79,7 +79,6 @@ pub(crate) struct Client {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Review {
     pub(crate) obstacle: Option<Obstacle>,
-    pub(crate) disagreement: Option<Disagreement>,
     pub(crate) mismatches: Vec<Mismatch>,
     pub(crate) clients: BTreeSet<(Impact, IpAddr)>,
     pub(crate) exposure: Option<Exposure>,
@@ -94,7 +93,6 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
         obstacle: running
             .values()
             .find_map(|it| security::obstacle(it, wanted)),
-        disagreement: transition.disagreement(),
         exposure: running
             .values()
             .find_map(|it| security::exposure(&it.security, &wanted.security)),
@@ -366,14 +364,18 @@ impl Transition {
         all.any(|it| matches!(it, Restriction::NoPlaintext))
     }
 
-    /// A single server agrees with itself. If the servers already differ, one of their settings must win.
-    fn disagreement(&self) -> Option<Disagreement> {
-        let each = self
-            .running
-            .values()
-            .map(|it| agreement::find(it, &self.wanted));
-        let all: Vec<Disagreement> = each.collect::<Option<_>>()?;
-        all.into_iter().nth(1)
+    /// A single server agrees with itself. Once one has the wanted values, only finishing ends the
+    /// disagreement.
+    pub(crate) fn disagreement(&self) -> Option<Disagreement> {
+        let mut servers = self.running.values();
+        if self.running.len() < 2
+            || servers
+                .clone()
+                .any(|it| agreement::is_same(it, &self.wanted))
+        {
+            return None;
+        }
+        servers.find_map(|it| agreement::find(it, &self.wanted))
     }
 
     fn lowered(&self) -> BTreeSet<Setting> {

@@ -141,6 +141,9 @@ impl<'a> Guard<'a> {
     ) -> Result<Review, Error> {
         let verdict = self.verdict(transition);
         verdict.require_possible(&review(transition, &Evidence::default()))?;
+        if seen.leader().is_some() {
+            verdict.require_agreement()?;
+        }
         let mut data = Box::pin(served_data::examine(self.context, seen, transition)).await;
         let update = seen.ensemble().zip(self.wanted);
         let access = Box::pin(network::find_change(self.context, update)).await;

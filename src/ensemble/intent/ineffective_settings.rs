@@ -148,23 +148,30 @@ fn overridden_heap(settings: &Ensemble) -> Option<String> {
 }
 
 impl Ensemble {
+    /// Says so if the servers cannot keep their leader.
+    pub(crate) fn short_server_timeout(&self) -> Option<String> {
+        let is_short = |key: &&str| self.time_of(key) < MIN_SERVER_TIMEOUT;
+        let key = ["syncLimit", INIT_LIMIT].into_iter().find(is_short)?;
+        Some(format!(
+            "{key} times tickTime is {} ms, so the servers keep losing their leader: tickTime \
+             counts milliseconds, and the product must be {} or more",
+            self.time_of(key).as_millis(),
+            MIN_SERVER_TIMEOUT.as_millis()
+        ))
+    }
+
     /// Says so if the servers cannot keep their leader, or their clients their sessions.
     pub(crate) fn timing_problem(&self) -> Option<String> {
-        let tick = self.positive_setting("tickTime");
+        self.short_server_timeout()
+            .or_else(|| self.short_session_timeout())
+    }
+
+    fn short_session_timeout(&self) -> Option<String> {
         let session = self
             .effective_config()
             .get(MAX_SESSION)
             .and_then(|it| it.parse().ok());
-        let session: u64 = session.unwrap_or(20 * tick);
-        let is_short = |key: &&str| self.time_of(key) < MIN_SERVER_TIMEOUT;
-        if let Some(key) = ["syncLimit", INIT_LIMIT].into_iter().find(is_short) {
-            return Some(format!(
-                "{key} times tickTime is {} ms, so the servers keep losing their leader: tickTime \
-                 counts milliseconds, and the product must be {} or more",
-                self.time_of(key).as_millis(),
-                MIN_SERVER_TIMEOUT.as_millis()
-            ));
-        }
+        let session: u64 = session.unwrap_or(20 * self.positive_setting("tickTime"));
         (session < MIN_SESSION_MILLIS).then(|| {
             format!(
                 "{MAX_SESSION} is {session} ms, so sessions keep expiring: it counts milliseconds, \

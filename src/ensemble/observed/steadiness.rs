@@ -33,7 +33,7 @@ impl Observed {
     /// of a way back have served before, and no server can stay with a leader whose timing is too short.
     fn trial_time(&self) -> Option<Duration> {
         let before = self.intent_before_update()?;
-        let is_tried = !self.is_going_back() && before.timing_problem().is_none();
+        let is_tried = !self.is_going_back() && before.short_server_timeout().is_none();
         self.sync_time().filter(|_| is_tried)
     }
 

@@ -56,6 +56,14 @@ pub(super) fn find(running: &Ensemble, wanted: &Ensemble) -> Option<Disagreement
     ticks(running, wanted).or_else(|| ladders.find_map(|it| it.skipped(running, wanted)))
 }
 
+pub(super) fn is_same(running: &Ensemble, wanted: &Ensemble) -> bool {
+    let timing = |it: &Ensemble| [TICK, SYNC_LIMIT].map(|key| it.positive_setting(key));
+    timing(running) == timing(wanted)
+        && LADDERS
+            .iter()
+            .all(|it| it.stage_of(running) == it.stage_of(wanted))
+}
+
 /// A leader pings twice in each of its ticks, and a follower waits for `syncLimit` of its own. The wait
 /// must be half as long again as the interval.
 fn ticks(running: &Ensemble, wanted: &Ensemble) -> Option<Disagreement> {
@@ -64,7 +72,7 @@ fn ticks(running: &Ensemble, wanted: &Ensemble) -> Option<Disagreement> {
     let [short, long] = both.map(|it| it.positive_setting(TICK));
     let wait = short * both[0].positive_setting(SYNC_LIMIT);
     // Such servers have no steady quorum that a stage could keep.
-    if 3 * long <= 4 * wait || running.timing_problem().is_some() {
+    if 3 * long <= 4 * wait || running.short_server_timeout().is_some() {
         return None;
     }
     let between = CONFIG

@@ -66,19 +66,6 @@ pub(super) struct Verdict<'a> {
 impl Verdict<'_> {
     pub(super) fn require_possible(&self, review: &Review) -> Result<(), Error> {
         let Ensemble { name, security, .. } = &self.transition.wanted;
-        if let Some(Disagreement { why, stages }) = &review.disagreement
-            && !self.route.is_forced()
-        {
-            let text = format!(
-                "cannot {} ensemble {name} in one rolling restart: {why}",
-                self.action
-            );
-            let hints = stages.iter().zip(1..).map(|(change, number)| {
-                let advice = change.advice(name, &self.context.cluster.namespace, false);
-                format!("stage {number} of {}: {advice}", stages.len())
-            });
-            return Err(hints.fold(Error::new(Kind::Refused, text), Error::hint));
-        }
         let (text, hint) = match review.obstacle {
             None => return Ok(()),
             Some(Obstacle::NoDisks) => (
@@ -106,6 +93,35 @@ impl Verdict<'_> {
             ),
         };
         Err(Error::new(Kind::Refused, text).hint(hint))
+    }
+
+    /// Refuses a change that needs stages, and prints them.
+    pub(super) fn require_agreement(&self) -> Result<(), Error> {
+        let found = self
+            .transition
+            .disagreement()
+            .filter(|_| !self.route.is_forced());
+        let Some(Disagreement { why, stages }) = found else {
+            return Ok(());
+        };
+        let name = &self.transition.wanted.name;
+        let text = format!(
+            "cannot {} ensemble {name} in one rolling restart: {why}",
+            self.action
+        );
+        let hints = stages.iter().zip(1..).map(|(change, number)| {
+            let advice = change.advice(name, &self.context.cluster.namespace, false);
+            format!("stage {number} of {}: {advice}", stages.len())
+        });
+        Err(hints
+            .fold(Error::new(Kind::Refused, text), Error::hint)
+            .hint(
+                "make your other changes, such as key stores or a JAAS file, with the first stage",
+            )
+            .hint(format!(
+                "to accept an outage instead, {}",
+                self.way_to_insist()
+            )))
     }
 
     /// Refuses settings that the data does not fit. `--force` never accepts the loss of znodes.

@@ -41,3 +41,34 @@ async fn the_printed_stages_lead_to_the_settings() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_single_server_needs_no_stages() {
+    let world = World::default();
+    world.servers.set_members(Members::new(1, 0, 1));
+    world
+        .zk("create zk --replicas 1 --config tickTime=10000")
+        .await
+        .succeeded();
+    world
+        .zk("update zk --config tickTime- --yes")
+        .await
+        .succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_unfinished_stage_does_not_count() {
+    let world = created("--config tickTime=10000").await;
+    world
+        .servers
+        .respond_with("zk_uptime\t851386", "zk_uptime\t1".to_owned());
+    world
+        .zk("update zk --config tickTime=2000 --config syncLimit=5 --timeout 1m")
+        .await;
+    assert_refused(
+        &world,
+        "update zk --config tickTime- --config syncLimit-",
+        "stage 1 of 2",
+    )
+    .await;
+}

@@ -70,7 +70,9 @@ async fn a_first_server_that_drops_out_fails_the_change() {
     assert!(began.elapsed() < Duration::from_secs(60) && updated(&world) == 1);
 
     report(&world, 20, 2);
-    let status = world.zk("status zk -o jsonpath={.nextStep.command}").await;
+    let status = world
+        .zk("status zk -o jsonpath={.nextStep.next.command}")
+        .await;
     assert_eq!(status.stdout, "kubectl zk update zk --undo -n default");
     report(&world, 1, 3);
     world.zk("update zk --undo").await.succeeded();
