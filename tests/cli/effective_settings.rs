@@ -66,6 +66,8 @@ async fn what_would_not_take_effect_is_refused() {
     let world = created("").await;
     for (flags, why) in [
         ("--config admin.enableServer=FALSE", "in lower case"),
+        ("--config ssl.ocsp=yes", "use true or false"),
+        ("--config snapshotSizeFactor=2", "up to 1"),
         ("--config extendedTypesEnabled=yes", "use true or false"),
         ("--jvm-flags=-Dzookeeper.audit.enable", "use true or false"),
         ("--config snapCount=010000", "leading zero"),

@@ -23,6 +23,7 @@ pub(crate) const TIMING_KEYS: [&str; 5] = [
     MAX_SESSION,
 ];
 
+const MAX_BUFFER: &str = "jute.maxbuffer";
 const MAX_SESSION: &str = "maxSessionTimeout";
 
 /// An ordinary garbage collection or disk sync can outlast a shorter limit.
@@ -48,8 +49,17 @@ pub(super) fn find(settings: &Ensemble) -> Vec<String> {
         .config
         .iter()
         .map(|(key, value)| (key.as_str(), value.as_str()));
-    let values = entries.chain(properties.clone());
-    let mut all = Vec::from_iter(values.filter_map(|(key, value)| misread(key, value)));
+    let known = entries.clone().filter(|(key, _)| setting::is_known(key));
+    let mut all =
+        Vec::from_iter(known.filter_map(|(key, value)| setting::invisible_character(key, value)));
+    all.extend(setting::invisible_character(
+        "a JVM flag",
+        &settings.jvm_flags,
+    ));
+    let flags = settings.jvm_flags.split_whitespace();
+    let sizes = flags.filter_map(|it| Some((MAX_BUFFER, it.strip_prefix("-Djute.maxbuffer=")?)));
+    let values = entries.chain(properties.clone()).chain(sizes);
+    all.extend(values.filter_map(|(key, value)| misread(key, value)));
     all.extend(
         settings
             .config
@@ -79,9 +89,9 @@ fn misread(key: &str, value: &str) -> Option<String> {
         }
         "leaderServes" if !is_any(&["yes", "true"]) => "yes",
         "snapshot.compression.method" if !is_any(&["gz", "snappy", ""]) => "gz, snappy or empty",
-        "snapshotSizeFactor" if value.parse::<f64>().is_err() => "a number, such as 0.33",
+        "snapshotSizeFactor" if !value.parse().is_ok_and(|it: f64| it <= 1.0) => "a number up to 1",
         _ if is_in(keys::BOOLEAN_PROPERTIES) && !is_any(&["true", "false"]) => "true or false",
-        _ if is_in(keys::NUMERIC_PROPERTIES) && !is_plain_number(value) => {
+        _ if (key == MAX_BUFFER || is_in(keys::NUMERIC_PROPERTIES)) && !is_plain_number(value) => {
             "a whole number below 2147483648, without a unit or a leading zero"
         }
         _ => &format!(
@@ -96,7 +106,10 @@ fn misread(key: &str, value: &str) -> Option<String> {
 
 /// `Integer.getInteger` reads a leading zero as the start of an octal number.
 fn is_plain_number(text: &str) -> bool {
-    match text.strip_prefix("0x") {
+    match ["0x", "0X", "#"]
+        .iter()
+        .find_map(|it| text.strip_prefix(it))
+    {
         Some(digits) => i32::from_str_radix(digits, 16).is_ok(),
         None => text
             .parse::<i32>()

@@ -1,6 +1,5 @@
 //! The syntax of `--jvm-flags`. `zkServer.sh` splits the flags at white space and does not interpret quotes.
 
-use crate::ensemble::intent::setting::is_invisible;
 use crate::ensemble::redact;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::ensemble::settings::servers::JVM_FLAGS;
@@ -46,7 +45,7 @@ pub(crate) fn check(flags: &str) -> Result<(), String> {
 }
 
 fn problem(word: &str) -> Option<String> {
-    if let Some(c) = word.chars().find(|c| is_invisible(*c) || c.is_control()) {
+    if let Some(c) = word.chars().find(|c| c.is_whitespace() || c.is_control()) {
         return Some(format!(
             "it contains the invisible character U+{:04X}; separate flags with plain spaces",
             u32::from(c)
@@ -80,12 +79,10 @@ fn problem(word: &str) -> Option<String> {
         .find_map(|it| size.strip_prefix(it))
     {
         Some(hex) => i32::from_str_radix(hex, 16),
-        // Java would read an octal number.
-        None if size.starts_with('0') => Ok(0),
         None => size.parse(),
     };
     (!bytes.is_ok_and(i32::is_positive)).then(|| {
-        "ZooKeeper needs a number of bytes below 2 GiB, without a unit or a leading zero; for 4 MiB, use \
+        "ZooKeeper needs a number of bytes below 2 GiB, without a unit; for 4 MiB, use \
          -Djute.maxbuffer=4194304"
             .to_owned()
     })

@@ -45,6 +45,9 @@ pub(crate) enum InvalidSetting {
     /// The whitelist omits four-letter words that the plugin needs.
     #[error("4lw.commands.whitelist must include {}: without them it is unknown which servers are in sync, and nothing can be changed safely", .0.join(", "))]
     Words(Vec<&'static str>),
+    /// The value has a character that cannot be seen.
+    #[error("{0}")]
+    Invisible(String),
     /// The value is invalid for the key.
     #[error("{key} must be {wanted}, not {value:?}")]
     Value {
@@ -143,13 +146,20 @@ fn parse_line(line: &str) -> Result<(&str, &str), InvalidSetting> {
     Ok((key, value))
 }
 
-/// Matches the spaces that Java does not trim, and the characters without width.
-pub(super) fn is_invisible(c: char) -> bool {
-    c.is_whitespace() && !c.is_ascii()
-        || matches!(
-            c,
-            '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}'
-        )
+/// Names a space that Java does not trim, or a character without width.
+pub(super) fn invisible_character(name: &str, value: &str) -> Option<String> {
+    let found = value.chars().find(|c| {
+        c.is_whitespace() && !c.is_ascii()
+            || matches!(
+                c,
+                '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}'
+            )
+    })?;
+    Some(format!(
+        "{name} contains the invisible character U+{:04X}, which Java takes for part of the value; \
+         type it again",
+        u32::from(found)
+    ))
 }
 
 /// Checks that a new setting has only characters that reach the server unchanged.
@@ -157,14 +167,6 @@ pub(crate) fn check_characters(key: &str, value: &str) -> Result<(), String> {
     if let Some(c) = key.chars().find(|c| !c.is_ascii() || *c == '=') {
         return Err(format!(
             "the key {key:?} contains the character U+{:04X}, which no key can have; remove it, or type the key again",
-            u32::from(c)
-        ));
-    }
-    let is_read = is_known(key);
-    if let Some(c) = value.trim().chars().find(|c| is_read && is_invisible(*c)) {
-        return Err(format!(
-            "the value of {key} contains the invisible character U+{:04X}, which ZooKeeper \
-             would take for part of it; type the value again",
             u32::from(c)
         ));
     }
@@ -275,11 +277,11 @@ pub(super) fn check_whitelist(key: &str, value: &str) -> Result<(), InvalidSetti
         .into_iter()
         .filter(|it| lacks(it))
         .collect();
-    if bare == "4lw.commands.whitelist" && !missing.is_empty() {
-        Err(InvalidSetting::Words(missing))
-    } else {
-        Ok(())
+    if bare != "4lw.commands.whitelist" || missing.is_empty() {
+        return Ok(());
     }
+    Err(invisible_character(key, value)
+        .map_or(InvalidSetting::Words(missing), InvalidSetting::Invisible))
 }
 
 /// Rejects a value that would prevent startup or that the server would ignore.

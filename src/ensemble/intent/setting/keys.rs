@@ -152,7 +152,7 @@ pub(crate) const BOOLEAN_KEYS: &[&str] = &[
     "syncEnabled",
 ];
 
-/// System properties for which every value but `true` means `false`.
+/// Further switches. ZooKeeper takes every value but `true` for `false`, or does not start with it.
 pub(crate) const BOOLEAN_PROPERTIES: &str = "
     IPAuthenticationProvider.usexforwardedfor admin.forceHttps admin.needClientAuth
     admin.portUnification admin.restore.enabled admin.snapshot.enabled allowSaslFailedClients
@@ -166,6 +166,10 @@ pub(crate) const BOOLEAN_PROPERTIES: &str = "
     netty.server.earlyDropSecureConnectionHandshakes observer.syncEnabled pathStats.enabled
     request_stale_connection_check request_stale_latency_check request_throttle_drop_stale
     serializeLastProcessedZxid.enabled sessionRequireClientSASLAuth tcpKeepAlive
+    ssl.clientHostnameVerification ssl.crl ssl.hostnameVerification ssl.ocsp
+    ssl.quorum.clientHostnameVerification ssl.quorum.crl ssl.quorum.hostnameVerification
+    ssl.quorum.ocsp jvm.pause.monitor multiAddress.enabled multiAddress.reachabilityCheckEnabled
+    quorum.auth.enableSasl quorum.auth.learnerRequireSasl quorum.auth.serverRequireSasl
 ";
 
 /// System properties that ZooKeeper reads with `Integer.getInteger`, or that count milliseconds or KiB.
@@ -200,7 +204,10 @@ pub(crate) const FILE_ONLY_KEYS: &str = "
     localSessionsUpgradingEnabled maxClientCnxns maxSessionTimeout minSessionTimeout
     observerMasterPort portUnification quorum.auth.enableSasl quorum.auth.learnerRequireSasl
     quorum.auth.serverRequireSasl secureClientPort sslQuorum sslQuorumReloadCertFiles syncEnabled
-    syncLimit tickTime
+    syncLimit tickTime jvm.pause.info-threshold.ms jvm.pause.sleep.time.ms
+    jvm.pause.warn-threshold.ms oraclePath quorum.auth.kerberos.servicePrincipal
+    quorum.auth.learner.saslLoginContext quorum.auth.server.saslLoginContext
+    quorum.cnxn.threads.size secureClientPortAddress
 ";
 
 /// Settings and their prerequisites, without which servers cannot start or connect to each other
