@@ -109,9 +109,9 @@ pub(crate) async fn run_without_output(
     let (found, templates) = Box::pin(changes(context, options, first, &pass, &old_disks)).await?;
     // Until a changed setting is stored, `--undo` would revert the previous update.
     let begun = attempt(context, options, first.updating || !found.intent.is_empty());
-    let planned = RefCell::new(Pass::new(found, first, |id| {
-        options.limits.was_down(first, id)
-    }));
+    let planned = RefCell::new(
+        Pass::new(found, first, |id| options.limits.was_down(first, id)).forced(options.force),
+    );
     let mut drive = Drive {
         context,
         name: &options.name,
@@ -234,7 +234,8 @@ pub(crate) async fn check(
         old_disks.retain(|id, _| pass.roles().contains_key(id));
     }
     let (found, templates) = Box::pin(changes(context, options, seen, &pass, &old_disks)).await?;
-    let found = Pass::new(found, seen, |id| options.limits.was_down(seen, id));
+    let found =
+        Pass::new(found, seen, |id| options.limits.was_down(seen, id)).forced(options.force);
     let drive = Drive {
         context,
         name: &options.name,
@@ -327,7 +328,7 @@ async fn run_passes(
             ..fresh
         };
         let was_down = |id| steps.is_empty() && options.limits.was_down(first, id);
-        planned.replace(Pass::new(changes, &seen, was_down));
+        planned.replace(Pass::new(changes, &seen, was_down).forced(options.force));
         let result = Box::pin(guard.run_tracked(drive, lease, &track)).await?;
         steps.extend(result.steps);
         if pass == *desired {

@@ -41,10 +41,19 @@ impl Observed {
         Some(self.ensemble()?.time_of("syncLimit").max(MIN_TRIAL))
     }
 
-    /// Whether a server serves, and has been in sync for long enough to prove its settings.
+    /// Whether a server serves, and has passed the trial of its settings.
     pub(crate) fn has_served(&self, member: &Member) -> bool {
-        let times = member.time_in_sync().zip(self.trial_time());
-        member.serves_clients() && times.is_none_or(|(stayed, needed)| needed <= stayed)
+        member.has_stayed(self.trial_time()) && !self.is_recorded_as_dropped(member)
+    }
+
+    /// Like `has_served`, for a forced update, whose settings may be the cure of an unsteady leader.
+    pub(crate) fn has_served_briefly(&self, member: &Member) -> bool {
+        member.has_stayed(self.trial_time().and(Some(MIN_TRIAL)))
+    }
+
+    fn is_recorded_as_dropped(&self, member: &Member) -> bool {
+        self.update_progress()
+            .is_some_and(|it| it.dropped_out.contains(&member.id))
     }
 
     /// Whether a server has just had to join again a leader that has led since before its start.
@@ -59,13 +68,17 @@ impl Observed {
 
     /// Whether a server has failed the trial of the unfinished update's settings.
     pub(crate) fn has_dropped_out(&self, member: &Member) -> bool {
-        self.has_rejoined(member)
-            && self.trial_time().is_some()
-            && self.canaries().contains(&member.id)
+        let is_on_trial = self.trial_time().is_some() && self.canaries().contains(&member.id);
+        self.is_recorded_as_dropped(member) || is_on_trial && self.has_rejoined(member)
     }
 }
 
 impl Member {
+    fn has_stayed(&self, needed: Option<Duration>) -> bool {
+        let times = self.time_in_sync().zip(needed);
+        self.serves_clients() && times.is_none_or(|(stayed, needed)| needed <= stayed)
+    }
+
     fn monitor(&self) -> Option<&Monitor> {
         self.answer()?.monitor.as_ref()
     }

@@ -61,6 +61,10 @@ pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
     let fix = member.trouble(seen).and_then(|it| it.fix);
     let (other, command) = match fix.filter(|it| it.starts_with(&update.unscoped())) {
         Some(fix) => ("correct the settings", Suggestion::quoted(fix)),
+        None if seen.has_dropped_out(member) => (
+            "if the settings were not the cause, continue the update",
+            update.args(["--force"]),
+        ),
         None => ("remove the cause, and continue the update", update),
     };
     Some(
@@ -69,12 +73,9 @@ pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
     )
 }
 
+/// A server that has since met another fault needs the cure of that one.
 fn has_dropped_out(seen: &Observed, member: &Member) -> bool {
-    let is_recorded = seen
-        .update_progress()
-        .is_some_and(|it| it.dropped_out.contains(&member.id));
-    is_recorded && member.root_cause(seen).is_none() && !member.has_bad_disk(seen)
-        || seen.has_dropped_out(member)
+    seen.has_dropped_out(member) && member.root_cause(seen).is_none() && !member.has_bad_disk(seen)
 }
 
 /// Returns a server that is down for a reason that going back would remove.

@@ -32,6 +32,8 @@ pub(crate) struct CanaryPlan {
     unreported: BTreeSet<ServerId>,
     /// The servers that are down through no fault of this or an unfinished update.
     down_before: BTreeSet<ServerId>,
+    /// Whether the canaries may drop out, and need to stay in sync only briefly.
+    pub(super) is_forced: bool,
 }
 
 /// The servers of one pass, by what they need.
@@ -85,6 +87,7 @@ impl CanaryPlan {
             down_before: down.filter(is_unrelated).map(|it| it.id).collect(),
             old_revisions: old_revisions.collect(),
             withheld,
+            is_forced: false,
         }
     }
 
@@ -99,9 +102,18 @@ impl CanaryPlan {
         self.unreported.retain(|id| is_unreported(seen, *id));
         let untried = &self.withheld | &self.pending(seen, run);
         let mut canaries = seen.members.values().filter(|it| !untried.contains(&it.id));
-        if canaries.any(|it| serves_latest_template(seen, it)) && !self.lacks_revisions() {
+        if canaries.any(|it| self.serves_latest_template(seen, it)) && !self.lacks_revisions() {
             self.unreported.clear();
         }
+    }
+
+    fn serves_latest_template(&self, seen: &Observed, member: &Member) -> bool {
+        let has_served = if self.is_forced {
+            seen.has_served_briefly(member)
+        } else {
+            seen.has_served(member)
+        };
+        has_served && member.template_revision().is_some() && !member.has_outdated_pod()
     }
 
     /// Only a change of revision shows that the withheld templates have been replaced, so they stay
@@ -132,18 +144,13 @@ impl CanaryPlan {
                 && seen
                     .members
                     .values()
-                    .any(|it| serves_latest_template(seen, it));
-        let stored = seen
-            .update_progress()
-            .into_iter()
-            .flat_map(|it| &it.dropped_out);
+                    .any(|it| self.serves_latest_template(seen, it));
         let dropped = seen
             .members
             .values()
             .filter(|it| !pending.contains(&it.id) && seen.has_dropped_out(it));
-        let dropped_out = dropped.map(|it| it.id).chain(stored.copied());
         UpdateProgress {
-            dropped_out: dropped_out.filter(|_| !has_served).collect(),
+            dropped_out: dropped.map(|it| it.id).filter(|_| !has_served).collect(),
             pending,
             has_served,
             down_before: self.down_before.clone(),
@@ -172,7 +179,7 @@ impl CanaryPlan {
         };
         if canaries
             .target_members()
-            .any(|it| serves_latest_template(all.seen, it))
+            .any(|it| self.serves_latest_template(all.seen, it))
         {
             if let Some(id) = self.withheld.first().filter(|_| self.lacks_revisions()) {
                 return Some(Next::Wait(Reason::Template(*id)));
@@ -185,7 +192,7 @@ impl CanaryPlan {
         }
         if let Some(member) = canaries
             .target_members()
-            .find(|it| all.seen.has_dropped_out(it))
+            .find(|it| !self.is_forced && all.seen.has_dropped_out(it))
         {
             return Some(Next::Refuse(Refusal::Stuck(vec![(
                 member.id,
@@ -207,10 +214,6 @@ impl CanaryPlan {
 fn is_unreported(seen: &Observed, id: ServerId) -> bool {
     let workload = seen.members.get(&id).and_then(|it| it.workload.as_ref());
     workload.is_some_and(|it| it.revision.is_none())
-}
-
-fn serves_latest_template(seen: &Observed, member: &Member) -> bool {
-    seen.has_served(member) && member.template_revision().is_some() && !member.has_outdated_pod()
 }
 
 fn is_running(member: &Member) -> bool {

@@ -81,6 +81,11 @@ impl Pass {
         Self { changes, canaries }
     }
 
+    pub(crate) fn forced(mut self, is_forced: bool) -> Self {
+        self.canaries.is_forced = is_forced;
+        self
+    }
+
     /// Records an observation that the planner has seen.
     pub(crate) fn look(&mut self, seen: &Observed, run: &Run) {
         self.canaries.look(seen, run);

@@ -39,6 +39,10 @@ pub(crate) const JOIN_KEYS: [&str; 2] = ["cnt_unavailable_time", "unavailable_ti
 /// The milliseconds that all of a follower's syncs have taken, in either spelling.
 pub(crate) const SYNC_TIME_KEYS: [&str; 2] = ["sum_follower_sync_time", "follower_sync_time_sum"];
 
+/// The same for an observer's syncs.
+pub(crate) const OBSERVER_SYNC_TIME_KEYS: [&str; 2] =
+    ["sum_observer_sync_time", "observer_sync_time_sum"];
+
 /// The response to `mntr`: each metric by its key, including the `zk_` prefix.
 ///
 /// Some keys contain the names of user znodes.
@@ -112,8 +116,9 @@ impl<'a> Mntr<'a> {
         let has_either = |keys: [&str; 2]| keys.iter().any(|key| self.text(key).is_some());
         self.has_basic_keys()
             && self.has(COMMON_KEYS_SINCE_3_6)
-            && has_either(JOIN_KEYS)
-            && has_either(SYNC_TIME_KEYS)
+            && [JOIN_KEYS, SYNC_TIME_KEYS, OBSERVER_SYNC_TIME_KEYS]
+                .into_iter()
+                .all(has_either)
     }
 
     fn has(&self, keys: &[&str]) -> bool {

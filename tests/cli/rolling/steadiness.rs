@@ -49,8 +49,8 @@ async fn the_first_server_must_stay_in_sync_for_a_sync_limit() {
     assert_eq!(updated(&world), 3);
 }
 
-#[tokio::test(start_paused = true)]
-async fn a_first_server_that_drops_out_fails_the_change() {
+/// The first server has dropped out once, and has stayed in sync since.
+async fn after_a_drop() -> World {
     let world = created("").await;
     report(&world, 1, 1);
     assert_eq!(
@@ -70,6 +70,23 @@ async fn a_first_server_that_drops_out_fails_the_change() {
     assert!(began.elapsed() < Duration::from_secs(60) && updated(&world) == 1);
 
     report(&world, 20, 2);
+    world
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_force_continues_after_a_drop() {
+    let world = after_a_drop().await;
+    world.zk("update zk").await.failed();
+    let other = world
+        .zk("status zk -o jsonpath={.nextStep.otherwise.command}")
+        .await;
+    world.typed(&other.stdout).await.succeeded();
+    assert_eq!(updated(&world), 3);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_first_server_that_drops_out_fails_the_change() {
+    let world = after_a_drop().await;
     let status = world
         .zk("status zk -o jsonpath={.nextStep.next.command}")
         .await;

@@ -176,7 +176,7 @@ thread_local! {
 }
 
 /// The `mntr` keys that the plugin reads.
-const READ: [&str; 17] = [
+const READ: [&str; 18] = [
     "version",
     "server_state",
     "outstanding_requests",
@@ -193,6 +193,7 @@ const READ: [&str; 17] = [
     "uptime",
     "cnt_unavailable_time",
     "sum_follower_sync_time",
+    "sum_observer_sync_time",
     "digest_mismatches_count",
 ];
 

@@ -11,6 +11,7 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::ProbeResponse;
 use crate::zookeeper::four_letter::mntr::JOIN_KEYS;
 use crate::zookeeper::four_letter::mntr::Mntr;
+use crate::zookeeper::four_letter::mntr::OBSERVER_SYNC_TIME_KEYS;
 use crate::zookeeper::four_letter::mntr::SYNC_TIME_KEYS;
 use crate::zookeeper::four_letter::short_responses::Dirs;
 use crate::zookeeper::four_letter::srvr::Srvr;
@@ -53,8 +54,10 @@ pub(super) fn from_mntr(mntr: &Mntr<'_>) -> Monitor {
     let number = |key: &str| mntr.i64(key).and_then(|number| u64::try_from(number).ok());
     let either = |keys: [&str; 2]| keys.into_iter().find_map(number);
     // `uptime` includes the sync, whose duration only a total of all syncs reports.
+    let observing = either(OBSERVER_SYNC_TIME_KEYS).unwrap_or(0);
     let following = number("uptime").zip(either(SYNC_TIME_KEYS));
-    let following = following.map(|(uptime, syncs)| uptime.saturating_sub(syncs));
+    let following =
+        following.map(|(uptime, syncs)| uptime.saturating_sub(syncs).saturating_sub(observing));
     Monitor {
         time_in_sync: following
             .map(|it| Duration::from_millis(number("leader_uptime").unwrap_or(it))),
