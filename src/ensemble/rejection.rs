@@ -24,9 +24,20 @@ const MIN_ATTEMPTS: i64 = 3;
 /// Rejections have ended after twice their usual interval, but not before this many seconds.
 const MIN_SILENCE: i64 = 60;
 
-/// Whether a log that begins at this Unix time lacks the server's start, and is too short to judge.
-pub(crate) fn is_log_too_short(beginning: i64, started: i64, now: i64) -> bool {
-    started + MIN_ATTEMPTS * ATTEMPT < beginning && now - beginning < MIN_SILENCE
+/// Whether a log that begins at this Unix time lacks the server's start, and is too short to judge. The
+/// rejections that it has may continue a series, so they need the whole window.
+pub(crate) fn is_log_too_short(
+    beginning: i64,
+    started: i64,
+    now: i64,
+    has_rejections: bool,
+) -> bool {
+    let needed = if has_rejections {
+        WINDOW.cast_signed()
+    } else {
+        MIN_SILENCE
+    };
+    started + MIN_ATTEMPTS * ATTEMPT < beginning && now - beginning < needed
 }
 
 #[derive(Debug)]

@@ -88,9 +88,10 @@ impl Cluster {
         &self,
         pod: &observed::Pod,
         user: &str,
+        logs_logins: bool,
     ) -> Option<Vec<(IpAddr, bool)>> {
         let logins = self.sasl_sessions(pod).await?;
-        let beginning = self.log_beginning(pod).await;
+        let beginning = self.log_beginning(pod).await.filter(|_| logs_logins);
         let all = self.client_connections(pod).await.ok()?.into_iter();
         let found = all.filter(|it| !it.address.is_loopback()).filter_map(|it| {
             match logins.get(&it.session) {

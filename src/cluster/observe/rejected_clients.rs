@@ -40,10 +40,11 @@ impl Cluster {
                 found.unread_logs.insert(id);
                 continue;
             };
+            found.short_logs.extend(
+                rejection::is_log_too_short(beginning, started, now, !read.is_empty())
+                    .then_some(id),
+            );
             logged.extend(read);
-            found
-                .short_logs
-                .extend(rejection::is_log_too_short(beginning, started, now).then_some(id));
         }
         found.persistent = rejection::persistent(logged, now);
         found

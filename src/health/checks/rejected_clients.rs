@@ -107,9 +107,7 @@ fn unknown_reason(seen: &Observed) -> Option<String> {
     }
     if !logged.short_logs.is_empty() {
         let whose = servers(logged.short_logs.iter().copied());
-        return Some(format!(
-            "the log of {whose} was rotated less than a minute ago"
-        ));
+        return Some(format!("the log of {whose} was rotated too recently"));
     }
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let setting = pods.find_map(|pod| {

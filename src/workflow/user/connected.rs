@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::engine::Context;
 use crate::ensemble::Observed;
+use crate::ensemble::log_lines;
 
 const MAX_NAMED: usize = 10;
 
@@ -17,7 +18,10 @@ pub(crate) async fn sasl_clients(
     let (mut addresses, mut clients) = (BTreeMap::<_, bool>::new(), Vec::new());
     for (member, _) in seen.serving() {
         let Some(pod) = &member.pod else { continue };
-        match cluster.sasl_clients(pod, user).await {
+        let hidden = seen
+            .launches
+            .setting_that_hides(&pod.name, &log_lines::SASL_LOGIN);
+        match cluster.sasl_clients(pod, user, hidden.is_none()).await {
             Some(found) => {
                 for (address, is_logged) in found {
                     *addresses.entry(address).or_default() |= is_logged;
@@ -40,7 +44,7 @@ pub(crate) async fn sasl_clients(
         clients.push(if is_logged {
             client
         } else {
-            format!("perhaps {client}, whose login is older than its server's log")
+            format!("perhaps {client}, whose login its server's log cannot show")
         });
     }
     if MAX_NAMED < addresses.len() {
