@@ -112,6 +112,7 @@ impl Cluster {
         if !shares_node && usable.len() < 3 {
             zones.clear();
         }
+        let eligible = Vec::from_iter(zones.values().flatten().filter(|_| shares_node).cloned());
         let searches = zones
             .into_values()
             .map(|nodes| self.vacant_nodes(seen, &pod, nodes));
@@ -126,10 +127,13 @@ impl Cluster {
             )
         };
         let mut room: Room = current.into_iter().map(occupied).collect();
-        if vacant.is_empty() {
+        if vacant.is_empty() && eligible.len() < 2 {
             return Ok(room);
         }
-        let volumes = self.bound_volumes(seen).await?;
+        let volumes = match self.bound_volumes(seen).await {
+            Err(_) if vacant.is_empty() => return Ok(room),
+            volumes => volumes?,
+        };
         let unreachable = |node: &Node| -> BTreeSet<ServerId> {
             let elsewhere = volumes
                 .iter()
@@ -141,8 +145,17 @@ impl Cluster {
         } else {
             self.volume_supply(ensemble).await?
         };
-        room.extend(vacant.iter().map(|(node, pods)| {
+        // Nodes without room still show whether the disks could ever move.
+        let mut nearest = eligible;
+        nearest.sort_by_cached_key(|it| unreachable(it).len());
+        let full = nearest
+            .iter()
+            .take(seen.members.len() + 1)
+            .map(|it| (it, &0));
+        let vacant = vacant.iter().map(|(node, pods)| (node, pods));
+        room.extend(full.chain(vacant).map(|(node, pods)| {
             let room = NodeRoom {
+                is_compared: true,
                 labels: node.labels().clone(),
                 pods: *pods,
                 new_disks: supply.as_ref().map_or(0, |(class, available)| {

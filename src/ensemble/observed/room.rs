@@ -19,6 +19,8 @@ pub(crate) struct NodeRoom {
     pub(crate) pods: usize,
     /// The number of new claims that would get a volume on this node.
     pub(crate) new_disks: usize,
+    /// Whether the node was compared with the disks.
+    pub(crate) is_compared: bool,
     /// The servers whose current disks the node cannot mount.
     pub(crate) unreachable_disks: BTreeSet<ServerId>,
 }

@@ -18,7 +18,7 @@ use crate::health::spreading;
 pub(super) const DISKS_ON_ONE_NODE: Rule = Rule {
     id: "disks-on-one-node",
     severity: Severity::Warning,
-    fine: "no majority of the disks is bound to one node while another has room",
+    fine: "no majority of the disks is bound to one node although there are others",
     sees: &[Source::Disks],
     check: disks_on_one_node,
 };
@@ -44,7 +44,7 @@ fn disks_on_one_node(seen: &Observed) -> Vec<Case> {
         let room = seen.room.as_ref()?.as_ref().ok()?;
         let others = Vec::from_iter(
             room.iter()
-                .filter(|(name, it)| *name != node && 0 < it.pods),
+                .filter(|(name, it)| *name != node && it.is_compared),
         );
         let mut bound = crowd.clone();
         bound.retain(|id| {
@@ -104,14 +104,13 @@ mod tests {
         for member in seen.members.values_mut() {
             member.pod.as_mut().unwrap().node = Some("n1".to_owned());
         }
-        for (bound, pods, is_reported) in [
-            (&[1, 2][..], 1, true),
-            (&[1], 1, false),
-            (&[1, 2], 0, false),
-        ] {
+        for (bound, pods, is_reported) in
+            [(&[1, 2][..], 1, true), (&[1], 1, false), (&[1, 2], 0, true)]
+        {
             let unreachable_disks = bound.iter().copied().map(ServerId::any).collect();
             let other = NodeRoom {
                 pods,
+                is_compared: true,
                 unreachable_disks,
                 ..NodeRoom::default()
             };

@@ -39,6 +39,7 @@ fn placed(servers: &str, empty: &str, reach: usize) -> Observed {
         .map(|name| {
             let labels = [("kubernetes.io/hostname", name), (ZONE, &name[..1])];
             let room = NodeRoom {
+                is_compared: true,
                 labels: labels
                     .map(|(key, it)| (key.to_owned(), it.to_owned()))
                     .into(),
