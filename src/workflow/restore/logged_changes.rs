@@ -1,5 +1,6 @@
 //! Reads from the servers' logs what `restore --transactions` undoes, and the tree before it.
 
+use std::collections::HashSet;
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -18,35 +19,42 @@ use crate::ensemble::moment::TransactionRange;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::zookeeper::snapshot::undo::LaterWrites;
 use crate::zookeeper::snapshot::undo::LoggedOp;
 use crate::zookeeper::snapshot::undo::ops_below;
 
-/// Returns the operations of these transactions in the subtree at `root`.
+/// Returns the operations of these transactions in the subtree at `root`, and the later
+/// writes to their znodes.
 pub(super) async fn read(
     context: &Context<'_>,
     name: &EnsembleName,
     root: &str,
     range: TransactionRange,
-) -> Result<Vec<LoggedOp>, Error> {
+) -> Result<(Vec<LoggedOp>, LaterWrites), Error> {
     let (seen, servers) = Box::pin(ServerLogs::find(context, name)).await?;
     let mut has_logs = false;
     for server in servers {
         let read = server.read(context, Start::NewestLog, |timeline| {
             timeline.reach(Moment::Transaction(range.first))?;
             let (mut ops, mut ends) = (Vec::new(), [false; 2]);
+            let (mut paths, mut later) = (HashSet::new(), LaterWrites::default());
             timeline.visit(&timeline.sequence(None)?, |it| {
                 ends = [
                     ends[0] || it.zxid == range.first,
                     ends[1] || it.zxid == range.last,
                 ];
                 if (range.first..=range.last).contains(&it.zxid) {
-                    ops.extend(ops_below(root, it));
+                    ops.extend(ops_below(root, it).inspect(|it| _ = paths.insert(it.1.clone())));
+                } else if range.last < it.zxid {
+                    ops_below(root, it)
+                        .filter(|it| paths.contains(&it.1))
+                        .for_each(|it| later.add(it));
                 }
             })?;
-            Ok((ends == [true; 2]).then_some(ops))
+            Ok((ends == [true; 2]).then_some((ops, later)))
         });
         match read.await? {
-            Some(Some(ops)) => return Ok(ops),
+            Some(Some(found)) => return Ok(found),
             read => has_logs |= read.is_some(),
         }
     }

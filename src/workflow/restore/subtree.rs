@@ -193,9 +193,9 @@ async fn select(
     let history = command!("kubectl zk znode history {} {}", name, node)
         .purpose("to undo a recent change from the servers' logs");
     let history = context.in_namespace(&history);
-    let ops = match &options.undo {
+    let (ops, later) = match &options.undo {
         Some((range, _)) => Box::pin(logged_changes::read(context, name, from, *range)).await?,
-        None => Vec::new(),
+        None => Default::default(),
     };
     let (mut picker, mut profiler) = (SubtreeSelector::new(from, to), Profiler::default());
     let visit = |part| {
@@ -226,10 +226,20 @@ async fn select(
         }
     };
     summary.require_restorable(ui, options.allow_inexact)?;
-    let undo = options
-        .undo
-        .as_ref()
-        .map(|(_, spared)| Undo::select(&mut picker.nodes, ops, spared));
+    if let Some((backup, (range, _))) = backup.zip(options.undo.as_ref()) {
+        let (backup, last) = (backup.name(), summary.zxid);
+        if range.first <= last {
+            let text = format!(
+                "{backup} already has the transactions up to {last:#x}, so it cannot undo {range}"
+            );
+            return Err(Error::new(Kind::Refused, text).hint("name an older backup"));
+        }
+        ui.warning(&format!("the znodes return to their state at {last:#x}, without what was written between the backup and the incident"));
+    }
+    let undo = options.undo.as_ref().map(|(_, spared)| Undo {
+        later,
+        ..Undo::select(&mut picker.nodes, ops, spared)
+    });
     if picker.nodes.iter().all(|node| node.is_ancestor) {
         let below = if from.is_empty() { "below " } else { "" };
         let text = match (backup, &options.undo) {

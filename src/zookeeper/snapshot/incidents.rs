@@ -102,24 +102,26 @@ pub(crate) fn find(changes: &Changes, since: i64) -> Vec<Incident<'_>> {
     all
 }
 
-/// Leaves out the writes with which a session completes a znode that it has just created, and repeats
-/// within one transaction.
+/// Counts as creations the writes with which a session completes a znode that it has just created, and
+/// repeats within one transaction.
 fn relevant(changes: &Changes) -> impl Iterator<Item = LoggedChange<'_>> {
     let mut latest: HashMap<i64, LoggedChange<'_>> = HashMap::new();
-    changes.iter().filter(move |change| {
-        if !change.is_restorable() || change.kind == ChangeKind::Expired {
-            return false;
-        }
+    let lasting = changes
+        .iter()
+        .filter(|it| it.is_restorable() && it.kind != ChangeKind::Expired);
+    lasting.map(move |mut change| {
         let completes = latest.get(&change.session).is_some_and(|it| {
             let is_new = it.kind == ChangeKind::Created
                 && change.start.time.saturating_sub(it.start.time) <= SHORT_PAUSE;
             let repeats = (it.kind, it.start) == (change.kind, change.start);
             it.prefix == change.prefix && change.kind != ChangeKind::Deleted && (is_new || repeats)
         });
-        if !completes {
-            latest.insert(change.session, *change);
+        if completes {
+            change.kind = ChangeKind::Created;
+        } else {
+            latest.insert(change.session, change);
         }
-        !completes
+        change
     })
 }
 

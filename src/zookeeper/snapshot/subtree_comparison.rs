@@ -28,6 +28,10 @@ pub(crate) enum Difference {
     Data,
     Acl,
     Ephemeral,
+    /// It was created again, and is or was a container or TTL znode.
+    Kind,
+    HigherVersion,
+    LowerVersion,
     Unreadable,
     /// It, or an ancestor, was written or deleted after the transactions that are undone.
     WrittenLater,
@@ -85,14 +89,21 @@ impl Policy<'_> {
             }
             Self::Undo(undo) => {
                 let after = undo.after.get(&goal.path).and_then(Option::as_ref);
+                let [wrote_data, wrote_acl] =
+                    [&undo.later.data, &undo.later.acls].map(|it| it.contains(&goal.path));
                 // A part that is restored already was written by an interrupted run.
-                let is_untouched = (has_data || after.is_some_and(|it| it.data == data))
-                    && (has_acl || after.is_some_and(|it| admit_the_same(acl, &it.acl)));
+                let is_untouched = (has_data
+                    || !wrote_data && after.is_some_and(|it| it.data == data))
+                    && (has_acl
+                        || !wrote_acl && after.is_some_and(|it| admit_the_same(acl, &it.acl)));
                 if !is_untouched {
                     return left(Some(Difference::WrittenLater));
                 }
                 let needs_acl = *acl != *goal.acl && after.is_some_and(|it| it.acl != goal.acl);
-                verdict.acl_version = needs_acl.then_some(stat.aversion);
+                verdict.acl_version = (needs_acl && !wrote_acl).then_some(stat.aversion);
+                verdict.difference = after
+                    .filter(|it| it.kind != goal.kind)
+                    .and(Some(Difference::Kind));
             }
         }
         if !has_data {
@@ -134,7 +145,7 @@ impl Policy<'_> {
             return true;
         };
         match undo.after.get(&goal.path) {
-            Some(after) => after.is_none(),
+            Some(after) => after.is_none() && !undo.later.data.contains(&goal.path),
             // The servers delete a container or TTL znode that has lost its children.
             None => goal.kind != ZnodeKind::default(),
         }

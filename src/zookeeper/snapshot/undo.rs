@@ -38,8 +38,28 @@ pub(crate) fn ops_below<'a>(
     })
 }
 
+/// The znodes whose data, and those whose ACL, a client wrote after the transactions. A creation or
+/// deletion counts for both.
+#[derive(Debug, Default)]
+pub(crate) struct LaterWrites {
+    pub(crate) data: HashSet<String>,
+    pub(crate) acls: HashSet<String>,
+}
+
+impl LaterWrites {
+    pub(crate) fn add(&mut self, (_, path, op): LoggedOp) {
+        if !matches!(op, TxnOp::Data { .. }) {
+            self.acls.insert(path.clone());
+        }
+        if !matches!(op, TxnOp::Acl { .. }) {
+            self.data.insert(path);
+        }
+    }
+}
+
 #[derive(Debug, Default)]
 pub(crate) struct Undo {
+    pub(crate) later: LaterWrites,
     /// The state in which the transactions left each affected znode. `None` stands for a deletion.
     pub(crate) after: HashMap<String, Option<DesiredZnode>>,
     /// The new znodes that they left.
@@ -67,6 +87,8 @@ impl Undo {
         let mut tree: BTreeMap<String, DesiredZnode> =
             earlier.drain(..).map(|it| (it.path.clone(), it)).collect();
         let mut undo = Self::default();
+        let creations = ops.iter().filter(|it| matches!(it.2, TxnOp::Create { .. }));
+        let added: HashSet<String> = creations.map(|it| it.1.clone()).collect();
         for (session, path, op) in ops {
             if let TxnOp::Create { cversion, .. } = op
                 && let Some(parent) = parent(&path).and_then(|it| tree.get_mut(it))
@@ -83,6 +105,15 @@ impl Undo {
                 tree.insert(path, znode);
             }
         }
+        // No undo brings back a parent that the transactions both added and deleted.
+        let lacks_parent = |path: &String| {
+            let mut ancestors = successors(parent(path), |it| parent(it));
+            ancestors.any(|it| {
+                added.contains(it) && !tree.contains_key(it) && !undo.created.contains(it)
+            })
+        };
+        let orphans = undo.after.extract_if(|path, _| lacks_parent(path));
+        undo.unknown.extend(orphans.map(|it| it.0));
         let paths = undo
             .after
             .keys()

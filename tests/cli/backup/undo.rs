@@ -361,3 +361,53 @@ async fn what_cannot_be_undone_leads_to_the_history() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_later_write_counts_even_if_it_leaves_what_the_incident_left() {
+    let mut history = History::new();
+    history.run(
+        1,
+        &["/app", "/app/a", "/app/b", "/app/c", "/app/d", "/app/e"]
+            .map(|it| Op::Create(it, "good")),
+    );
+    history.disk.time += 60_000;
+    history.run(
+        2,
+        &[
+            Op::Set("/app/a", "bad"),
+            Op::Delete("/app/b"),
+            Op::Set("/app/c", "bad"),
+        ],
+    );
+    history.run(2, &[Op::Create("/app/n", "")]);
+    history.run(6, &[Op::Create("/app/n/a", "")]);
+    history.run(
+        2,
+        &[
+            Op::Delete("/app/n/a"),
+            Op::Delete("/app/n"),
+            Op::Delete("/app/d"),
+            Op::Delete("/app/e"),
+        ],
+    );
+    history.run(2, &[Op::Create("/app/e", "")]);
+    history.run(2, &[Op::Set("/app/e", "bad")]);
+    history.disk.time += 60_000;
+    history.run(3, &[Op::Set("/app/a", "bad"), Op::Create("/app/b", "")]);
+    history.disk.time += 3000;
+    history.run(3, &[Op::Delete("/app/b")]);
+    let world = history.world().await;
+    let said = undo(&world).await;
+    assert!(
+        said.contains("after these transactions:\n  /app/a\n  /app/b\n"),
+        "{said}"
+    );
+    world.servers.tree(|tree| {
+        let data = |path: &str| tree.nodes.get(path).and_then(|it| it.data.as_deref());
+        assert_eq!(["/app/a", "/app/b"].map(data), [Some(&b"bad"[..]), None]);
+        assert_eq!(
+            ["/app/c", "/app/d", "/app/e"].map(data),
+            [Some(&b"good"[..]); 3]
+        );
+    });
+}
