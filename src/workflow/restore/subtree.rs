@@ -41,11 +41,13 @@ use crate::workflow::restore::subtree_access::SubtreeAccess;
 use crate::workflow::restore::subtree_access::require_no_conflict;
 use crate::workflow::restore::subtree_report::SubtreeReport;
 use crate::workflow::write_limits;
+use crate::zookeeper::acl_audit::allows_anyone;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::ZnodeKind;
 use crate::zookeeper::message::reply;
+use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
 use crate::zookeeper::snapshot::data_versions;
 use crate::zookeeper::snapshot::subtree_comparison::Difference;
@@ -106,7 +108,7 @@ pub(crate) async fn run(
         None => Policy::Keep,
     };
     require_no_conflict(context, &options.name, REFUSED).await?;
-    let (mut session, seen) = open(context, options).await?;
+    let (mut session, seen, is_superuser) = open(context, options).await?;
     let found = compare(context, options, &mut session, &wanted, policy).await?;
     let (verdicts, absent) = policy.complete(&mut wanted, found);
     let source = |path: &str| source_path(path, paths);
@@ -125,14 +127,15 @@ pub(crate) async fn run(
         .iter()
         .zip(&verdicts)
         .filter_map(|(znode, it)| Some((znode, it.version?)));
-    let behind = data_versions::raise(
-        &mut ops,
-        versions.filter(|(znode, it)| *it < znode.version).collect(),
-    );
+    let stays_writable = |it: &DesiredZnode| is_superuser || allows_anyone(&it.acl, Acl::WRITE);
+    let lower = versions.filter(|(znode, it)| *it < znode.version);
+    let (open_znodes, closed): (Vec<_>, Vec<_>) = lower.partition(|it| stays_writable(it.0));
+    let behind = data_versions::raise(&mut ops, open_znodes).into_iter();
+    let behind = behind.chain(closed.iter().map(|it| it.0.name())).collect();
     write_limits::require_room(context, &options.name, &mut session, &ops).await?;
     // The session would expire while the user considers the prompt.
     let _ = session.close().await;
-    let outcome = SubtreeReport::new(&wanted, &verdicts, &absent);
+    let outcome = SubtreeReport::new(&wanted, &verdicts, &absent, &behind);
     if let Some(path) = outcome
         .first(Difference::Ephemeral)
         .filter(|_| options.overwrite)
@@ -143,7 +146,7 @@ pub(crate) async fn run(
         return Err(Error::new(Kind::Refused, text).hint("stop that client first, or use --to"));
     }
     require_settings(context, options, &ops).await?;
-    outcome.print_differences(context.ui, undo.as_ref(), &behind);
+    outcome.print_differences(context.ui, undo.as_ref());
     if report.is_dry_run() {
         report.record(outcome.steps(&ops));
         return Ok(Exit::Success);
@@ -152,11 +155,17 @@ pub(crate) async fn run(
     let work = async {
         require_no_conflict(context, &options.name, REFUSED).await?;
         access.require_current(&options.name).await?;
-        let (mut session, seen) = open(context, options).await?;
-        write_acls(&mut session, &wanted, &verdicts).await?;
+        let (mut session, seen, _) = open(context, options).await?;
+        let acls = wanted
+            .iter()
+            .zip(&verdicts)
+            .filter_map(|(znode, it)| Some((znode, it.acl_version?)));
+        let (opening, closing): (Vec<_>, Vec<_>) = acls.partition(|it| stays_writable(it.0));
+        write_acls(&mut session, &opening).await?;
         batched_writes::apply(context.ui, &mut session, &ops)
             .await?
             .map_err(write_error)?;
+        write_acls(&mut session, &closing).await?;
         // A failure to close the session does not affect the result.
         let _ = session.close().await;
         let undisturbed = require_no_conflict(context, &options.name, OVERTAKEN).await;
@@ -310,16 +319,9 @@ async fn compare(
 /// A batch cannot hold these requests.
 async fn write_acls(
     session: &mut ServerSession,
-    wanted: &[DesiredZnode],
-    verdicts: &[Verdict],
+    changed: &[(&DesiredZnode, i32)],
 ) -> Result<(), Error> {
-    let changed = || {
-        wanted
-            .iter()
-            .zip(verdicts)
-            .filter_map(|(znode, it)| Some((znode, it.acl_version?)))
-    };
-    let requests = changed().map(|(znode, version)| Request::SetAcl {
+    let requests = changed.iter().map(|&(znode, version)| Request::SetAcl {
         path: znode.name(),
         acl: &znode.acl,
         version,
@@ -332,11 +334,14 @@ async fn write_acls(
             cause,
         })
     })?;
-    changed().zip(replies).try_for_each(|((znode, _), reply)| {
-        reply
-            .map(drop)
-            .map_err(|code| rejected_znode_error(znode.name(), code))
-    })
+    changed
+        .iter()
+        .zip(replies)
+        .try_for_each(|((znode, _), reply)| {
+            reply
+                .map(drop)
+                .map_err(|code| rejected_znode_error(znode.name(), code))
+        })
 }
 
 /// Returns the path that a restored znode has in the backup.
@@ -376,11 +381,11 @@ async fn require_settings(
 }
 
 /// Opens a session, as the superuser if the password is readable, because ACLs may exclude everyone
-/// else.
+/// else. Also returns whether it is.
 async fn open(
     context: &Context<'_>,
     options: &SubtreeOptions,
-) -> Result<(ServerSession, Observed), Error> {
+) -> Result<(ServerSession, Observed, bool), Error> {
     let seen = context.cluster.observe_pods(&options.name).await?;
     let Some(seen) = seen else {
         return Err(not_found_for_verb(context, &options.name, RESTORE_NEEDS).await);
@@ -390,12 +395,13 @@ async fn open(
         .superuser_login(&options.name, LoginPolicy::IfAccessible)
         .await?;
     // Only the plugin's own ensembles have that password, and their servers never run standalone.
-    if login.superuser.is_empty() || seen.maker.is_some() {
+    let is_superuser = !login.superuser.is_empty() && seen.maker.is_none();
+    if !is_superuser {
         let action = format!("restore znodes to ensemble {}", options.name);
         client_session::refuse_standalone(context, &seen, &action).await?;
     }
     let session = client_session::open_any_session(context, &seen, &login, REQUEST_TIMEOUT).await?;
-    Ok((session, seen))
+    Ok((session, seen, is_superuser))
 }
 
 /// With `--to`, the parent znode must already exist, because the backup does not define it.

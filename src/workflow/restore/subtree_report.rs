@@ -1,6 +1,7 @@
 //! Says what a subtree restore writes, and names every znode that it leaves different.
 
 use std::collections::BTreeMap;
+use std::collections::HashSet;
 
 use crate::ensemble::formatting::count;
 use crate::plan::restore::step::RestoreStep;
@@ -20,29 +21,39 @@ pub(super) struct SubtreeReport<'a> {
     pub(super) acls: usize,
     unchanged: usize,
     different: BTreeMap<Difference, Vec<&'a str>>,
-    /// The znodes whose data version ends above the backup's.
+    /// The overwritten znodes whose data version ends above the backup's.
     ahead: Vec<&'a str>,
 }
 
 impl<'a> SubtreeReport<'a> {
-    /// `absent` has the znodes that were deleted after the transactions which are undone.
+    /// `absent` has the znodes that were deleted after the transactions which are undone, and `behind`
+    /// those whose data version is not raised.
     pub(super) fn new(
         wanted: &'a [DesiredZnode],
         verdicts: &[Verdict],
         absent: &'a [String],
+        behind: &HashSet<&str>,
     ) -> Self {
         let mut report = Self::default();
         for (znode, verdict) in wanted.iter().zip(verdicts) {
+            let is_ahead = Some(znode.version) < verdict.version;
+            let is_written = !matches!(verdict.state, ZnodeState::Exists(_));
+            let difference = verdict
+                .difference
+                .or(behind
+                    .contains(znode.name())
+                    .then_some(Difference::LowerVersion))
+                .or((is_ahead && !is_written).then_some(Difference::HigherVersion));
             match verdict.state {
                 ZnodeState::Missing => report.created += 1,
                 ZnodeState::Differs(..) => report.overwritten += 1,
                 ZnodeState::Exists(_) => {
-                    let is_equal = verdict.difference.is_none() && verdict.acl_version.is_none();
+                    let is_equal = difference.is_none() && verdict.acl_version.is_none();
                     report.unchanged += usize::from(is_equal && !znode.is_ancestor);
                 }
             }
             report.acls += usize::from(verdict.acl_version.is_some());
-            if let Some(difference) = verdict.difference {
+            if let Some(difference) = difference {
                 report
                     .different
                     .entry(difference)
@@ -51,7 +62,7 @@ impl<'a> SubtreeReport<'a> {
             }
             report
                 .ahead
-                .extend((Some(znode.version) < verdict.version).then(|| znode.name()));
+                .extend((is_ahead && is_written).then(|| znode.name()));
         }
         for path in absent {
             report
@@ -94,13 +105,19 @@ impl<'a> SubtreeReport<'a> {
         steps.into_iter().flatten().collect()
     }
 
-    /// `behind` has the znodes whose data version is not raised.
-    pub(super) fn print_differences(&self, ui: &Ui, undo: Option<&Undo>, behind: &[&str]) {
+    pub(super) fn print_differences(&self, ui: &Ui, undo: Option<&Undo>) {
         for (difference, paths) in &self.different {
             let why = match difference {
                 Difference::Data => "with other data, which --overwrite would replace",
                 Difference::Acl => "with another ACL",
                 Difference::Ephemeral => "that a client has created as ephemeral",
+                Difference::Kind => "that these transactions created again as another kind",
+                Difference::HigherVersion => {
+                    "with a higher data version, which no client can lower"
+                }
+                Difference::LowerVersion => {
+                    "with a lower data version, because raising it needs the superuser or over a million writes"
+                }
                 Difference::Unreadable => "that this session may not read",
                 Difference::WrittenLater => {
                     "that a client wrote or deleted after these transactions"
@@ -123,11 +140,6 @@ impl<'a> SubtreeReport<'a> {
                 &Vec::from_iter(unknown),
             );
         }
-        list(
-            ui,
-            "with a lower data version, because raising it would take over a million writes",
-            behind,
-        );
         if let [first, others @ ..] = &self.ahead[..] {
             let others = if others.is_empty() {
                 String::new()
