@@ -318,6 +318,13 @@ fn print_incidents(
                 spared.iter().map(|it| format!("{it:#x}")),
             )
     };
+    // An incident may begin in a log that was not read.
+    let is_whole = |it: &&Incident<'_>| {
+        let follows_pause =
+            SCRIPT_PAUSE < it.start.time.saturating_sub(history.sequence.first.time);
+        !history.has_older_logs || follows_pause && history.earliest.zxid <= it.start.zxid
+    };
+    let rest = Vec::from_iter(rest.iter().filter(is_whole));
     if !rest.is_empty() {
         ui.status("other incidents, with the arguments of restore that undo them:");
     }
@@ -330,6 +337,14 @@ fn print_incidents(
         ui.status(&format!(
             "  and {} more, which a narrower path can show",
             rest.len() - others
+        ));
+    }
+    if likeliest.may_be_repair() {
+        ui.warning("the newest incident changed the znodes of an earlier one again; if it was the repair, do not undo it");
+    }
+    if let Some(path) = likeliest.own_work() {
+        ui.warning(&format!(
+            "the undo also reverts recurring work of the same session, such as that on {path:?}; a narrower --path leaves it"
         ));
     }
     let source = if likeliest.start.zxid < history.earliest.zxid {

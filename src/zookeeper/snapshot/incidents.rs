@@ -41,6 +41,10 @@ pub(crate) struct Incident<'a> {
     counts: [u64; 3],
     /// Whether it is recurring work, or a reaction to the preceding incident.
     is_minor: bool,
+    /// Whether it changes only znodes of the preceding incident, as an undo of that one does.
+    may_be_repair: bool,
+    /// The first transactions and paths of the recurring work that its own sessions did beside it.
+    own_work: Vec<(i64, &'a str)>,
 }
 
 /// An incident, and the latest change of each of its znodes.
@@ -65,6 +69,12 @@ pub(crate) fn find(changes: &Changes, since: i64) -> Vec<Incident<'_>> {
             continue;
         }
         if is_recurring(&change) {
+            let open = current.as_mut().map(|it| &mut it.incident);
+            if let Some(it) =
+                open.filter(|it| it.sessions.contains(&change.session) && it.own_work.len() < 100)
+            {
+                it.own_work.push((change.start.zxid, change.prefix));
+            }
             work.entry(change.session)
                 .or_insert_with(|| Incident::new(&change))
                 .add(&change);
@@ -83,9 +93,12 @@ pub(crate) fn find(changes: &Changes, since: i64) -> Vec<Incident<'_>> {
         });
         tracked.add(change);
         let incident = &mut tracked.incident;
-        incident.is_minor &= previous.as_ref().is_some_and(|it| {
-            it.earlier_change(change.prefix).is_some()
-                && 2 * incident.size() <= it.incident.size()
+        let repeated = previous
+            .as_ref()
+            .filter(|it| it.earlier_change(change.prefix).is_some());
+        incident.may_be_repair &= repeated.is_some();
+        incident.is_minor &= repeated.is_some_and(|it| {
+            2 * incident.size() <= it.incident.size()
                 && incident.start.time.saturating_sub(it.incident.end.time) <= REACTION_TIME
         });
     }
@@ -125,8 +138,8 @@ fn relevant(changes: &Changes) -> impl Iterator<Item = LoggedChange<'_>> {
     })
 }
 
-/// Returns a test for the writes of a session that sets one znode three times or more, and for its
-/// deletions from a queue.
+/// Returns a test for the writes of a session that sets one znode three times in a row or ten
+/// times in all, and for its deletions from a queue.
 fn recurring_work(changes: &Changes) -> impl Fn(&LoggedChange<'_>) -> bool {
     let hasher = RandomState::new();
     let key = move |it: &LoggedChange<'_>| match it.kind {
@@ -134,7 +147,7 @@ fn recurring_work(changes: &Changes) -> impl Fn(&LoggedChange<'_>) -> bool {
         _ => hasher.hash_one((it.session, it.kind, it.prefix)),
     };
     // Each time that a key is listed is a sign of recurring work.
-    let mut signs: Vec<u64> = Vec::new();
+    let mut signs: Vec<(u64, i64)> = Vec::new();
     let mut first_deletions: HashMap<u64, LogPosition> = HashMap::new();
     let (mut queues, mut additions) = (HashSet::new(), HashMap::new());
     for change in relevant(changes).filter(|it| it.znodes == 1) {
@@ -142,7 +155,7 @@ fn recurring_work(changes: &Changes) -> impl Fn(&LoggedChange<'_>) -> bool {
             ChangeKind::Created if queues.contains(&parent(change.prefix)) => {
                 additions.insert(change.prefix, change.start);
             }
-            ChangeKind::DataChanged => signs.push(key(&change)),
+            ChangeKind::DataChanged => signs.push((key(&change), change.start.time)),
             ChangeKind::Deleted => {
                 queues.insert(parent(change.prefix));
                 let first = *first_deletions.entry(key(&change)).or_insert(change.start);
@@ -153,18 +166,21 @@ fn recurring_work(changes: &Changes) -> impl Fn(&LoggedChange<'_>) -> bool {
                     || 10 <= digits.count()
                         && LONG_PAUSE < change.start.time.saturating_sub(first.time)
                 {
-                    signs.push(key(&change));
+                    signs.push((key(&change), 0));
                 }
             }
             _ => {}
         }
     }
     signs.sort_unstable();
-    let recurring: HashSet<u64> = signs
-        .chunk_by(u64::eq)
-        .filter(|it| 3 <= it.len())
-        .map(|it| it[0])
-        .collect();
+    let is_close = |three: &[(u64, i64)]| {
+        three
+            .windows(2)
+            .all(|it| it[1].1.saturating_sub(it[0].1) <= LONG_PAUSE)
+    };
+    let series = signs.chunk_by(|one, other| one.0 == other.0);
+    let series = series.filter(|it| 10 <= it.len() || it.windows(3).any(is_close));
+    let recurring: HashSet<u64> = series.map(|it| it[0].0).collect();
     move |change| change.znodes == 1 && recurring.contains(&key(change))
 }
 
@@ -222,6 +238,8 @@ impl<'a> Incident<'a> {
             sessions: BTreeSet::new(),
             counts: [0; 3],
             is_minor: true,
+            may_be_repair: true,
+            own_work: Vec::new(),
         }
     }
 
@@ -246,6 +264,17 @@ impl<'a> Incident<'a> {
 
     pub(crate) fn sessions(&self) -> impl Iterator<Item = i64> {
         self.sessions.iter().copied()
+    }
+
+    /// Returns a znode whose recurring change its undo would revert too.
+    pub(crate) fn own_work(&self) -> Option<&'a str> {
+        let mut inside = self.own_work.iter().filter(|it| it.0 <= self.end.zxid);
+        inside.find(|it| is_below(it.1, self.prefix)).map(|it| it.1)
+    }
+
+    /// Whether only its owner can tell it from the repair of the preceding incident.
+    pub(crate) fn may_be_repair(&self) -> bool {
+        self.may_be_repair && !self.is_minor
     }
 
     /// Returns the other sessions that deleted or changed a znode of its subtree meanwhile.
@@ -279,6 +308,11 @@ impl fmt::Display for Incident<'_> {
         if 1 < self.sessions.len() {
             write!(f, " by {} sessions", self.sessions.len())?;
         }
-        write!(f, " at {}", self.start.formatted_time())
+        let (start, end) = (self.start.formatted_time(), self.end.formatted_time());
+        if LONG_PAUSE < self.end.time.saturating_sub(self.start.time) {
+            write!(f, " from {start} to {end}")
+        } else {
+            write!(f, " at {start}")
+        }
     }
 }

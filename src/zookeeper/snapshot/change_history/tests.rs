@@ -115,6 +115,11 @@ fn incidents_are_grouped_and_the_likeliest_comes_first() {
         ("0 1 =/c/a =/c/b; 1 2 =/c/a", "1-1 /c; 2-2 /c/a"),
         ("0 1 =/c/a =/c/b; 601 2 =/c/a", "2-2 /c/a; 1-1 /c"),
         (&format!("{beats}; 80 1 =/a; 81 9 =/beat"), "4-4 /a"),
+        (
+            "0 1 =/c/a; 100 1 =/c/a; 900 1 =/c/a; 900 1 =/c/b",
+            "3-4 /c; 2-2 /c/a; 1-1 /c/a",
+        ),
+        ("0 1 -/x; 0 1 +/x; 1 1 =/x", "1-3 /x"),
         (queue, "4-4 /x; 1-6 /q"),
         ("0 1 -/a; 5 1 e/lock; 9 1 -/lock", "1-1 /a"),
         ("0 1 -/a; 9 2 +/a; 9 2 =/a; 9 2 +/a/x -/a/x", "1-1 /a"),
