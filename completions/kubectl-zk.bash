@@ -2980,7 +2980,7 @@ _kubectl__zk() {
                     return 0
                     ;;
                 --for)
-                    COMPREPLY=($(compgen -W "kafka solr solr-operator hbase clickhouse pinot pulsar patroni druid spring flink nifi bookkeeper curator java jaas env configmap secret" -- "${cur}"))
+                    COMPREPLY=($(compgen -W "kafka solr solr-operator hbase clickhouse pinot pulsar patroni druid spring flink nifi bookkeeper curator java jaas flink-jaas env configmap secret" -- "${cur}"))
                     return 0
                     ;;
                 --timeout)

@@ -2295,6 +2295,7 @@ bookkeeper\t'Bookkeeper: a bookie\'s configuration file'
 curator\t'Curator: the string for connectString'
 java\t'ZooKeeper\'s Java client: the string and the JVM flags'
 jaas\t'Any Java client: the JAAS file for a SASL login'
+flink-jaas\t'Flink: the JAAS file for a SASL login'
 env\t'Variables for a shell'
 configmap\t'A ConfigMap'
 secret\t'A Secret'"
