@@ -10,6 +10,7 @@ use crate::ensemble::intent::ineffective_settings;
 use crate::ensemble::intent::jvm_flags;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::setting;
+use crate::ensemble::notation::Notation;
 use crate::ensemble::settings::access::check_routing;
 use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
 use crate::ensemble::settings::servers::STORAGE;
@@ -109,7 +110,10 @@ impl UpdateFlags {
             desired.check_jvm_heap().map_err(usage_error)?;
         }
         desired.inherit_init_limit(&before);
-        ineffective_settings::check(&before, &desired).map_err(usage_error)?;
+        // A file is compared with the stored settings later.
+        if !Notation::is_declarative() {
+            ineffective_settings::check(&before, &desired).map_err(usage_error)?;
+        }
         Ok(desired)
     }
 

@@ -99,8 +99,13 @@ fn misread(key: &str, value: &str) -> Option<String> {
             least.filter(|it| value.parse::<i64>().is_ok_and(|number| number < *it))?
         ),
     };
+    let syntax = if value.contains(['#', '"', '\'']) {
+        "; a value has no inline comments and no quoting"
+    } else {
+        ""
+    };
     Some(format!(
-        "ZooKeeper does not take {value:?} for {key} as it is written: use {wanted}"
+        "ZooKeeper does not take {value:?} for {key} as it is written: use {wanted}{syntax}"
     ))
 }
 

@@ -63,7 +63,6 @@ impl Spec {
             .map_or(base.service.kind, Into::into);
         base.metrics_disabled &= self.monitoring.is_none();
         base.jvm_flags = self.get(JVM_FLAGS).unwrap_or(base.jvm_flags);
-        base.heap.clone_from(&flags.change.heap);
         if let Some(template) = self.get(POD_TEMPLATE).filter(|it| *it != json!({})) {
             let template = pod_template::parse(template);
             base.pod_template =
@@ -107,13 +106,13 @@ pub(crate) fn check_new_settings(
         )));
     }
     let old = current.unwrap_or(&new);
-    ineffective_settings::check(old, desired).map_err(|why| Error::new(Kind::Usage, why))?;
     harmful_settings::check(old, desired).map_err(|why| {
         Error::new(Kind::Usage, why).hint(format!(
             "remove it from spec.config or spec.jvmFlags of ensemble {}",
             desired.name
         ))
-    })
+    })?;
+    ineffective_settings::check(old, desired).map_err(|why| Error::new(Kind::Usage, why))
 }
 
 fn by_name<T, V>(
