@@ -37,6 +37,7 @@ async fn a_healthy_ensemble() {
       ok        no server is read-only
       ok        no server is far behind the leader (0 transactions; limit 1000)
       ok        all followers are in sync
+      ok        no server keeps losing its leader or its sessions
       ok        no znode count or digest keeps differing from the leader's
       ok        no server's data differs from the leader's
       ok        no server runs standalone
@@ -125,6 +126,7 @@ async fn a_healthy_ensemble() {
       ok        every server requests CPU
       ok        the ensemble has the current default settings, or its own
       ok        the data outlives the pods
+      ok        no server's claim was filled from a volume snapshot
 
     Load and surroundings
       ok        the heap fits into every pod's memory limit
@@ -141,7 +143,7 @@ async fn a_healthy_ensemble() {
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    90 ok, 1 info, 7 unknown, 6 skipped
+    92 ok, 1 info, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -182,6 +184,7 @@ async fn reports_findings_and_unknown_results() {
       unknown   no server is read-only: server 2 could not be asked
       unknown   no server is far behind the leader: server 2 could not be asked
       unknown   all followers are in sync: server 2 could not be asked
+      unknown   no server keeps losing its leader or its sessions: server 2 could not be asked
       unknown   no znode count or digest keeps differing from the leader's: server 2 could not be asked
       unknown   no server's data differs from the leader's: server 2 could not be asked
       unknown   no server runs standalone: server 2 could not be asked
@@ -236,7 +239,7 @@ async fn reports_findings_and_unknown_results() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    52 ok, 1 warning, 2 info, 43 unknown, 6 skipped
+    53 ok, 1 warning, 2 info, 44 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

@@ -66,6 +66,14 @@ async fn what_would_not_take_effect_is_refused() {
     let world = created("").await;
     for (flags, why) in [
         ("--config admin.enableServer=FALSE", "in lower case"),
+        (
+            "--jvm-flags=-Dzookeeper.console.threshold=WARN",
+            "use --log-level",
+        ),
+        (
+            "--config 'snapshot.compression.method=gz # smaller'",
+            "no inline comments",
+        ),
         ("--config ssl.ocsp=yes", "use true or false"),
         ("--config snapshotSizeFactor=2", "up to 1"),
         ("--config extendedTypesEnabled=yes", "use true or false"),

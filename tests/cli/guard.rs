@@ -102,9 +102,9 @@ async fn every_spelling_is_refused_and_moving_the_setting_is_not() {
     for flags in [
         "--unset jvm-flags",
         "--jvm-flags=-Da=b --dry-run",
-        "--config extendedTypesEnabled=false",
+        "--unset jvm-flags --config extendedTypesEnabled=false",
         &format!("{property}=false"),
-        &format!("--config-file {}", file.path().display()),
+        &format!("--unset jvm-flags --config-file {}", file.path().display()),
     ] {
         assert_refused(&world, &format!("update zk {flags}"), DELETES).await;
     }

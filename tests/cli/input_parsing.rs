@@ -98,11 +98,7 @@ fn likely_typos_get_a_warning() {
         ("gz\t#smaller", "no inline comments"),
         ("\"gz\"", "no quoting"),
     ] {
-        expect(
-            &config(format!("snapshot.compression.method={value}")),
-            0,
-            warning,
-        );
+        expect(&config(format!("superUser={value}")), 0, warning);
     }
     assert!(!config("superUser=o'neil#1").contains("Warning"));
     expect(

@@ -180,10 +180,6 @@ async fn values_without_the_expected_effect_get_a_warning() {
             "zookeeper-server-1",
         ),
         (
-            "--jvm-flags=-Dzookeeper.console.threshold=WARN",
-            "--log-level",
-        ),
-        (
             "--service-type NodePort --network-policy=open --node-port client-tls=30182",
             "no port client-tls",
         ),

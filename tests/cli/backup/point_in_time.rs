@@ -88,7 +88,7 @@ async fn the_printed_commands_undo_a_deletion() {
     2026-01-01T00:04:00.000Z   0x200000001   0x300000c59ab0000   10.99.0.1   deleted   3        /app
     --- stderr
     the logs of server 1 reach back to 2026-01-01T00:01:00.000Z (transaction 0x100000001)
-    hint: to undo 3 deletions at 2026-01-01T00:04:00.000Z: kubectl zk restore zk --path /app --transactions 0x200000001-0x200000003 -n default
+    hint: to undo 3 deletions from 2026-01-01T00:04:00.000Z to 2026-01-01T00:06:00.000Z: kubectl zk restore zk --path /app --transactions 0x200000001-0x200000003 -n default
     ");
     assert_eq!(world.api.log().matches("/exec").count(), 4, "one download");
     let json = world.zk("znode history zk -o json").await;

@@ -71,7 +71,7 @@ async fn flags_that_do_not_fit_together() {
         ("connection-string zk --external --timeout 5m", "error: required flag --wait not set\nhint: see kubectl zk connection-string --help"),
         ("connection-string zk --external --wait --timeout 5", "error: invalid argument \"5\" for \"--timeout\" flag: a duration needs a unit: 90s, 5m, 1h30m"),
         ("connection-string zk --probe-timeout 0s", "error: invalid argument \"0s\" for \"--probe-timeout\" flag: a server needs more than zero time to answer"),
-        ("connection-string zk --for kafak", "error: invalid argument \"kafak\" for \"--for\" flag: must be one of kafka, solr, solr-operator, hbase, clickhouse, pinot, pulsar, patroni, druid, spring, flink, nifi, bookkeeper, curator, java, jaas, env, configmap, secret\nhint: did you mean kafka?"),
+        ("connection-string zk --for kafak", "error: invalid argument \"kafak\" for \"--for\" flag: must be one of kafka, solr, solr-operator, hbase, clickhouse, pinot, pulsar, patroni, druid, spring, flink, nifi, bookkeeper, curator, java, jaas, flink-jaas, env, configmap, secret\nhint: did you mean kafka?"),
         ("connection-string zk --for kafka -o json", "error: --output cannot be used with --for, which has its own format\nhint: --for configmap and --for secret can be shown as yaml or json"),
         ("connection-string zk --for configmap -o wide", "error: unable to match a printer suitable for the output format \"wide\", allowed formats are: json,yaml"),
         ("connection-string zk -o xml", "error: unable to match a printer suitable for the output format \"xml\", allowed formats are: custom-columns,custom-columns-file,json,jsonpath,jsonpath-file,name,table,wide,yaml"),

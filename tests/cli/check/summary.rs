@@ -16,7 +16,7 @@ async fn groups_that_passed_take_one_line_each() {
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     Members             9 ok
-    Servers             13 ok
+    Servers             14 ok
     Disks and changes   22 ok
     Kubernetes          17 ok, 1 skipped
     TLS and logins      5 ok
@@ -26,7 +26,7 @@ async fn groups_that_passed_take_one_line_each() {
 
     Load and surroundings
 
-    90 ok, 1 info, 7 unknown, 6 skipped; -o wide lists them all
+    92 ok, 1 info, 7 unknown, 6 skipped; -o wide lists them all
     ");
     // A group that did not pass entirely has its measurements, unless a server is down.
     assert!(said.stdout.contains("requests; limit 500)"), "{said}");

@@ -9,6 +9,7 @@ use crate::closed_by_default::assert_says;
 use crate::closed_by_default::object;
 use crate::closed_by_default::zoo_cfg;
 use crate::compatibility::recorded::replayed;
+use crate::effective_settings::store_setting;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
@@ -160,6 +161,12 @@ async fn an_update_that_finishes_another_says_that_the_upgrade_is_left() {
 
 #[tokio::test(start_paused = true)]
 async fn a_whitelist_among_the_jvm_flags_opens_no_word() {
-    let world = created("--jvm-flags=-Dzookeeper.4lw.commands.whitelist=srvr,mntr,ruok,conf").await;
+    let world = created("--jvm-flags=-Da=b").await;
+    store_setting(
+        &world,
+        "-Da=b",
+        "-Dzookeeper.4lw.commands.whitelist=srvr,mntr,ruok,conf",
+    );
+    world.zk("update zk --cpu 1").await.succeeded();
     assert!(!zoo_cfg(&world).contains("dump"));
 }

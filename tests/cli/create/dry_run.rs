@@ -42,14 +42,13 @@ async fn a_dry_run_of_the_client_needs_no_server() {
     assert_eq!(world.api.count(), 0);
 }
 
-/// Options that are accepted although they have no effect or do not work.
+/// Options that are accepted although they may not work.
 #[tokio::test(start_paused = true)]
 async fn risky_flags_cause_warnings() {
     let world = World::default();
-    let line = "create zk --dry-run=client -o name --image bitnami/zookeeper:3.9.3 --jvm-flags=-XX:MaxRAMPercentage=50";
+    let line = "create zk --dry-run=client -o name --image bitnami/zookeeper:3.9.3";
     insta::assert_snapshot!(world.zk(line).await.succeeded().stderr, @"
     Warning: bitnami/zookeeper:3.9.3 is not configured in the way of the official image, and its servers may not start: use docker.io/library/zookeeper:3.9.7
-    Warning: -XX:MaxRAMPercentage=50 has no effect: the servers are started with -Xmx614m; use --heap
     Warning: ZooKeeper 3.9.3 has 13 published vulnerabilities, such as CVE-2026-115448, CVE-2026-100302, CVE-2026-100300, which 3.9.7 fixes
     hint: no NetworkPolicy is printed; to admit only some clients, add --network-policy=isolated if other policies select the pods, and --network-policy=namespace otherwise
     hint: each pod requests 250m of CPU; if a LimitRange or quota forbids that, add --cpu 0

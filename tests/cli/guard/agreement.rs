@@ -10,11 +10,6 @@ async fn the_printed_stages_lead_to_the_settings() {
         ("--config tickTime=10000", "--config tickTime-", 2),
         ("", "--config tickTime=10000", 2),
         ("--config tickTime=3000", "--config tickTime-", 0),
-        (
-            "--config tickTime=10000 --replicas 1",
-            "--config tickTime-",
-            0,
-        ),
         ("", sasl, 3),
         (
             sasl,

@@ -25,7 +25,8 @@ fn of_connection_string() {
           --chroot <PATH>  The znode that clients use as their root
           --for <FORM>     Print it in this client's configuration format [possible values: kafka, solr,
                            solr-operator, hbase, clickhouse, pinot, pulsar, patroni, druid, spring,
-                           flink, nifi, bookkeeper, curator, java, jaas, env, configmap, secret]
+                           flink, nifi, bookkeeper, curator, java, jaas, flink-jaas, env, configmap,
+                           secret]
           --verify         Open a session through every address first, and check its certificate; print
                            nothing if one fails
           --login <USER>   Add the settings that log the client in as this user

@@ -37,8 +37,8 @@ async fn it_follows_the_heap_unless_the_user_set_it() {
         ("--undo", 10),
         ("--undo", 56),
         ("--memory 2Gi", 19),
-        ("--config tickTime=100", 371),
-        ("--unset config", 19),
+        ("--config tickTime=100 --force", 371),
+        ("--unset config --force", 19),
         ("--config initLimit=30 --memory 8Gi", 30),
         ("--config initLimit-", 75),
     ] {

@@ -67,14 +67,14 @@ async fn without_a_quorum() {
     raise(&world).await;
 }
 
-/// With `-Xmx`, more memory changes nothing, and `--jvm-flags` replaces all current flags.
+/// With `-Xmx`, more memory alone changes nothing, and `--jvm-flags` replaces all current flags.
 #[tokio::test(start_paused = true)]
 async fn other_flags_stay() {
     let world = ensemble(3, 0).await;
     decide(&world, "zk-server-2", PodOutcome::Ended(1, SAID));
-    let outcome = world.zk("update zk --jvm-flags=-Xmx512m").await;
+    let outcome = world.typed("update zk --jvm-flags='-Xmx512m -Xss1m'").await;
     let hint =
-        "hint: kubectl zk update zk --jvm-flags='-Xmx512m -Djute.maxbuffer=268435456' -n default\n";
+        "hint: kubectl zk update zk --memory 7Gi --jvm-flags='-Xss1m -Xmx4120m' -n default\n";
     assert!(outcome.failed().stderr.contains(hint), "{outcome}");
 }
 

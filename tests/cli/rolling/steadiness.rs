@@ -53,19 +53,18 @@ async fn the_first_server_must_stay_in_sync_for_a_sync_limit() {
 async fn after_a_drop() -> World {
     let world = created("").await;
     report(&world, 1, 1);
-    assert_eq!(
-        world.zk(&format!("{UPDATE} --timeout 1m")).await.exit,
-        Exit::Deadline
-    );
-    world.api.store(|store| {
-        store.change("pods", "zk-server-2-0", |it| {
-            it["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] =
-                Timestamp::now().to_string().into();
+    let drop_out = async {
+        tokio::time::sleep(Duration::from_secs(30)).await;
+        world.api.store(|store| {
+            store.change("pods", "zk-server-2-0", |it| {
+                it["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] =
+                    Timestamp::now().to_string().into();
+            });
         });
-    });
-    report(&world, 1, 2);
+        report(&world, 1, 2);
+    };
     let began = Instant::now();
-    let failed = world.zk("update zk").await;
+    let (failed, ()) = tokio::join!(world.zk(UPDATE), drop_out);
     assert!(failed.failed().stderr.contains("dropped out"), "{failed}");
     assert!(began.elapsed() < Duration::from_secs(60) && updated(&world) == 1);
 
