@@ -81,7 +81,8 @@ pub(crate) async fn startup_error(
         let status = command!("kubectl zk status {}", seen.name)
             .purpose("if you need that data, see how to keep it");
         let delete = command!("kubectl zk delete {} --delete-data", seen.name).purpose(
-            "if it was deleted, the provisioner has reused its directory; destroy it, and then create the ensemble again",
+            "if it was deleted, the provisioner has reused its directory; destroy it, and \
+             then create the ensemble again",
         );
         return error
             .hint(context.in_namespace(&status))

@@ -28,10 +28,11 @@ pub(crate) fn missing(
     }
     (!names.is_empty()).then(|| {
         format!(
-            "the certificate in Secret {secret} does not name {}, so clients that connect to such a name \
+            "the certificate in Secret {secret} does not name {}, so clients that connect \
+             to such a name \
              reject it; issue it again with the missing names",
             names.join(", ")
-)
+        )
     })
 }
 

@@ -340,11 +340,15 @@ fn print_incidents(
         ));
     }
     if likeliest.may_be_repair() {
-        ui.warning("the newest incident changed the znodes of an earlier one again; if it was the repair, do not undo it");
+        ui.warning(
+            "the newest incident changed the znodes of an earlier one again; if it was the \
+             repair, do not undo it",
+        );
     }
     if let Some(path) = likeliest.own_work() {
         ui.warning(&format!(
-            "the undo also reverts recurring work of the same session, such as that on {path:?}; a narrower --path leaves it"
+            "the undo also reverts recurring work of the same session, such as that on \
+             {path:?}; a narrower --path leaves it"
         ));
     }
     let source = if likeliest.start.zxid < history.earliest.zxid {

@@ -51,7 +51,8 @@ pub(super) async fn check(
         Err(error) if matches!(error.kind, Kind::Interrupted | Kind::Terminated) => Err(error),
         Err(error) => {
             context.ui.warning(&format!(
-                "it is unknown whether {place} has backups of ensemble {name}, which starts empty: {error}"
+                "it is unknown whether {place} has backups of ensemble {name}, which \
+                 starts empty: {error}"
             ));
             Ok(())
         }

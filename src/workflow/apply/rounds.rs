@@ -380,7 +380,10 @@ impl Run<'_> {
         Box::pin(self.check(&survey)).await?;
         if flags.is_dry_run() {
             if survey.seen.is_none() && survey.declaration.backup.is_some() {
-                self.context.ui.status("a dry run does not look for backups, beside which no empty ensemble is created");
+                self.context.ui.status(
+                    "a dry run does not look for backups, beside which no empty ensemble is \
+                     created",
+                );
             }
             self.done = survey.changes(self.naming);
             return Ok(true);

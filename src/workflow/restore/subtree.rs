@@ -243,7 +243,10 @@ async fn select(
             );
             return Err(Error::new(Kind::Refused, text).hint("name an older backup"));
         }
-        ui.warning(&format!("the znodes return to their state at {last:#x}, without what was written between the backup and the incident"));
+        ui.warning(&format!(
+            "the znodes return to their state at {last:#x}, without what was written between \
+             the backup and the incident"
+        ));
     }
     let undo = options.undo.as_ref().map(|(_, spared)| Undo {
         later,

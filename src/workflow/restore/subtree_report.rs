@@ -146,10 +146,16 @@ impl<'a> SubtreeReport<'a> {
             } else {
                 format!(" and {}", count(others.len(), "other znode"))
             };
-            ui.status(&format!("no client can lower a data version, so that of {first:?}{others} is higher than before"));
+            ui.status(&format!(
+                "no client can lower a data version, so that of {first:?}{others} is higher \
+                 than before"
+            ));
         }
         if 0 < self.created + self.overwritten {
-            ui.status("restored znodes have new transaction ids, times and ACL versions, and a TTL begins again");
+            ui.status(
+                "restored znodes have new transaction ids, times and ACL versions, and a TTL \
+                 begins again",
+            );
         }
     }
 
