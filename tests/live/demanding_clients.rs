@@ -16,10 +16,13 @@ use crate::harness::testbed;
 use crate::security::fixture::plugin;
 use crate::unwritable_disks::Disk;
 
-/// `Demanding.java` describes the kinds.
+/// `Demanding.java` describes the kinds. The client goes straight to the pod, because a Service of the
+/// test bed can reset a connection that sends hundreds of megabytes at full speed.
 fn demand(zk: &Ensemble<'_>, kind: &str, size: u32) -> Command {
     let mut client = testbed::on_host("in", &testbed::clients().0.join("client"));
-    client.args(["demand", &zk.address(1), kind, &size.to_string()]);
+    let pod = zk.namespace.get("pod", &zk.pod(1));
+    let address = pod["status"]["podIP"].as_str().unwrap();
+    client.args(["demand", address, kind, &size.to_string()]);
     killed_after("500", &client)
 }
 
@@ -117,13 +120,20 @@ fn check_warns_of_what_exceeds_the_heap_and_the_cure_works_in_the_outage() {
     });
     run_hint(&cure);
     zk.await_healthy();
+}
+
+#[live_test(tier = full, area = status, minutes = 2)]
+fn check_warns_of_large_writes_before_they_fill_the_heap() {
+    let namespace = Namespace::new("large-writes");
+    let zk = namespace.create("zk", &["--replicas=1", "--memory=1Gi"]);
     let [heap] = checks(&zk, ["filling-heap"]);
     assert_eq!(heap["result"], "ok", "{heap}");
-    run(demand(&zk, "large", 400), None).ok();
-    assert!(says(
-        &checks(&zk, ["filling-heap"])[0],
-        "the last 500 writes"
-    ));
+    run(demand(&zk, "large", 200), None).ok();
+    let [heap] = checks(&zk, ["filling-heap"]);
+    assert!(
+        heap["message"].to_string().contains("the last 500 writes"),
+        "{heap}"
+    );
 }
 
 #[live_test(tier = full, area = disks, minutes = 5)]
