@@ -24,6 +24,7 @@ use crate::plan::incident::exclusive_changes;
 use crate::plan::restore;
 use crate::plan::restore::Data;
 use crate::plan::restore::Next;
+use crate::poll;
 use crate::poll::Pace;
 use crate::workflow::restore::current_access::CurrentAccess;
 use crate::workflow::restore::helper_pod::DiskHelper;
@@ -127,9 +128,7 @@ impl RestoreReconciler<'_> {
             }
             Next::Swap(seeded) => {
                 self.helper.swap(&seeded.uuid).await?;
-                cluster
-                    .mark_seeded(found, self.helper.ensemble, &seeded.uuid)
-                    .await?;
+                self.mark(found, seeded).await?;
             }
             Next::Fence(uuid) => ignore_stale(cluster.set_identity_uuid(found, uuid).await)?,
             Next::Start(_) => {
@@ -138,6 +137,24 @@ impl RestoreReconciler<'_> {
             }
         }
         Ok(())
+    }
+
+    /// From Kubernetes 1.37, a claim's status changes whenever a pod begins or ceases to use it. Another
+    /// swap would therefore outdate every observation, so only the claim is read again.
+    async fn mark(&self, found: &RestoreObjects, seeded: &Seeded) -> Result<(), Error> {
+        let (cluster, ensemble) = (self.helper.context.cluster, self.helper.ensemble);
+        if cluster.mark_seeded(found, ensemble, seeded).await? {
+            return Ok(());
+        }
+        let again = || async {
+            let now = cluster.restore_objects(&ensemble.name).await?;
+            self.helper.check_ownership().await?;
+            Ok(cluster
+                .mark_seeded(&now, ensemble, seeded)
+                .await?
+                .then_some(()))
+        };
+        poll::until(self.helper.time_left(), again).await
     }
 
     /// Sending deletes the data that an earlier run staged, so the announcement is updated first.

@@ -37,6 +37,8 @@ pub(crate) struct Store {
     pub(crate) log: &'static str,
     /// The time at which the kubelet last rotated the logs.
     pub(crate) rotated: Option<Timestamp>,
+    /// Whether a claim changes when a pod begins to use it, as from Kubernetes 1.37.
+    pub(crate) reports_claim_use: bool,
     /// The logs of specific pods.
     pub(crate) logs: BTreeMap<&'static str, &'static str>,
     /// The maximum page size of list responses.
@@ -158,6 +160,19 @@ impl Store {
             return status(409, "AlreadyExists", &message);
         }
         let created = self.keep(asked, &key, &object);
+        let volumes = object["spec"]["volumes"]
+            .as_array()
+            .filter(|_| self.reports_claim_use);
+        let claims = volumes
+            .into_iter()
+            .flatten()
+            .filter_map(|it| it["persistentVolumeClaim"]["claimName"].as_str());
+        for claim in claims {
+            let version = self.version();
+            self.change("persistentvolumeclaims", claim, |it| {
+                it["metadata"]["resourceVersion"] = version
+            });
+        }
         self.run_trial(&key);
         self.collect_garbage();
         (201, created)

@@ -247,3 +247,17 @@ async fn an_undo_that_a_restore_has_followed_does_not_report_success() {
     assert!(late.failed().stderr.contains("or replaced"), "{late}");
     assert!(late.stderr.contains("hint: kubectl zk status zk"), "{late}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_claim_that_reports_its_use_is_swapped_once() {
+    let world = World::with_zk().await;
+    world.api.store(|it| it.reports_claim_use = true);
+    let (line, _folder) = line("--confirm zk --yes --timeout 1m");
+    world.zk(&line).await.succeeded();
+    let changes = world.api.applied_changes();
+    assert_eq!(
+        changes.matches("create pods/zk-restore").count(),
+        2,
+        "{changes}"
+    );
+}

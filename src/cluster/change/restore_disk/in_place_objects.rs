@@ -24,6 +24,7 @@ use crate::cluster::observe::preflight::server_of_disk;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Seeded;
 use crate::ensemble::intent::labels;
 use crate::manifest::identity_secret;
 use crate::manifest::restore_pods_and_claims::empty_claim;
@@ -106,22 +107,24 @@ impl Cluster {
         Ok(())
     }
 
-    /// Marks the first disk with this UUID and server 1 as the only voter, unless the claim has
-    /// changed. The disk may be new, so it also gets the intent, which `create` needs if the
-    /// ensemble is deleted before its servers have started.
+    /// Marks the seeded disk, if it still exists, with its UUID and server 1 as the only voter. Returns
+    /// false if the claim has changed. The disk may be new, so it also gets the intent, which `create`
+    /// needs if the ensemble is deleted before its servers have started.
     pub(crate) async fn mark_seeded(
         &self,
         found: &RestoreObjects,
         ensemble: &Ensemble,
-        uuid: &str,
-    ) -> Result<(), Fault> {
-        if let Some(claim) = found.claims.get(&ServerId::any(1)) {
-            let intent = serde_json::to_string(ensemble);
-            let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
-            let marks = json!({labels::FOUNDED: uuid, labels::VOTERS: "1", labels::INTENT: intent});
-            self.annotate(claim, &marks).await?;
-        }
-        Ok(())
+        seeded: &Seeded,
+    ) -> Result<bool, Fault> {
+        let first = found.claims.get(&ServerId::any(1));
+        let Some(claim) = first.filter(|it| it.uid().as_ref() == Some(&seeded.disk)) else {
+            return Ok(true);
+        };
+        let intent = serde_json::to_string(ensemble);
+        let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
+        let marks =
+            json!({labels::FOUNDED: seeded.uuid, labels::VOTERS: "1", labels::INTENT: intent});
+        self.annotate(claim, &marks).await
     }
 
     /// Sets the UUID in the identity Secret, and keeps the password.
