@@ -64,7 +64,14 @@ pub(super) fn pack_files_script([snapshots, logs]: &[String; 2], names: &[String
     };
     // This file keeps the archive from being empty if the others have been purged.
     let epoch = "currentEpoch".to_owned();
-    pack(&Vec::from_iter(names.iter().chain([&epoch]).map(path)).join(" "))
+    pack(
+        &names
+            .iter()
+            .chain([&epoch])
+            .map(path)
+            .collect::<Vec<_>>()
+            .join(" "),
+    )
 }
 
 fn pack(files: &str) -> String {

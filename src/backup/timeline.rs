@@ -161,14 +161,15 @@ impl<'a> Timeline<'a> {
     pub(super) fn add(&mut self, names: &[String], source: &BackupSource) -> Result<(), ReadError> {
         let (container, listing) = Container::open(self.ui, source)?;
         let entries = listing.entries.values();
-        let entries =
-            Vec::from_iter(entries.filter(|it| names.iter().any(|name| name == it.name())));
+        let entries = entries
+            .filter(|it| names.iter().any(|name| name == it.name()))
+            .collect::<Vec<_>>();
         let logs = entries.iter().filter_map(|it| match it.role {
             Role::Log(zxid) => Some((zxid, *it)),
             _ => None,
         });
         self.logs
-            .extend(Logs::read_intact(&container, &Vec::from_iter(logs))?);
+            .extend(Logs::read_intact(&container, &logs.collect::<Vec<_>>())?);
         self.older_logs.retain(|it| !names.contains(it));
         self.snapshots.retain_mut(|(_, snapshot)| match snapshot {
             Snapshot::Remote(name) if names.contains(name) => {

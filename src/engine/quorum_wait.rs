@@ -155,7 +155,7 @@ pub(crate) async fn wait(
             },
         }
     };
-    let result = poll::until_with_pace(&pace, timeout, step).await;
+    let result = Box::pin(poll::until_with_pace(&pace, timeout, step)).await;
     drop(progress);
     let Err(error) = result else { return result };
     let error = explain_wait_error(context, name, error, &last.take(), missing.take());

@@ -71,7 +71,10 @@ mod tests {
         seen.members.get_mut(&id(3)).unwrap().pod = None;
         let mut lines = seen.committed().unwrap().servers.clone();
         restate(&seen, &mut lines);
-        let addresses = Vec::from_iter(lines.values().map(|it| it.client.as_deref()));
+        let addresses = lines
+            .values()
+            .map(|it| it.client.as_deref())
+            .collect::<Vec<_>>();
         assert_eq!(addresses, [None, Some("127.0.0.1:2181"), None]);
     }
 }

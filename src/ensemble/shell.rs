@@ -98,9 +98,9 @@ fn quote_bytes(text: &str) -> String {
             .into_bytes()
             .into_iter()
             .map(|it| format!("\\{it:03o}"));
-        format!("'\"$(printf '{}')\"'", String::from_iter(octal))
+        format!("'\"$(printf '{}')\"'", octal.collect::<String>())
     };
-    format!("'{}'", String::from_iter(text.chars().map(part)))
+    format!("'{}'", text.chars().map(part).collect::<String>())
 }
 
 fn quote_cmd(text: &str) -> String {

@@ -268,7 +268,11 @@ impl CreateMode {
 impl Reconfig {
     /// The lists of joining and leaving servers are null.
     fn encode<'e>(&self, encoder: &'e mut Encoder) -> &'e mut Encoder {
-        let lines = Vec::from_iter(self.members.iter().map(|(id, line)| line.with_id(*id)));
+        let lines = self
+            .members
+            .iter()
+            .map(|(id, line)| line.with_id(*id))
+            .collect::<Vec<_>>();
         encoder
             .ustring(None)
             .ustring(None)

@@ -34,7 +34,9 @@ fn it_keeps_its_chroot_and_returns_after_every_change() {
     let before = zk.addresses();
     let services =
         "delete configmap/zk-addresses service/zk-peer-1 service/zk-peer-2 service/zk-peer-3";
-    namespace.kubectl(&Vec::from_iter(services.split(' '))).ok();
+    namespace
+        .kubectl(&services.split(' ').collect::<Vec<_>>())
+        .ok();
     plugin(&zk, "create zk --no-wait").ok();
     assert!(before.is_disjoint(&zk.addresses()));
     zk.delete_pods();

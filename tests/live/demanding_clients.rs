@@ -61,10 +61,10 @@ fn every_server_reads_back_what_one_has_accepted() {
         format!("backup diff {folder}/before.tgz {folder}/now.tgz"),
     ] {
         namespace
-            .zk(&Vec::from_iter(
-                line.split(' ')
-                    .chain(line.starts_with("replace").then_some("--yes")),
-            ))
+            .zk(&line
+                .split(' ')
+                .chain(line.starts_with("replace").then_some("--yes"))
+                .collect::<Vec<_>>())
             .ok();
     }
     zk.verify(&written);

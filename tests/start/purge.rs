@@ -158,7 +158,7 @@ fn after_a_kill_at_any_command_every_snapshot_has_its_logs() {
         let (snapshots, logs) = (kept(victim, "snapshot"), kept(victim, "log"));
         let needed = (snapshots[0] - 3..=25).step_by(4);
         assert!(
-            logs.ends_with(&Vec::from_iter(needed)),
+            logs.ends_with(&needed.collect::<Vec<_>>()),
             "killed at {moment}"
         );
         victim.starts();

@@ -112,7 +112,12 @@ impl Cluster {
         if !shares_node && usable.len() < 3 {
             zones.clear();
         }
-        let eligible = Vec::from_iter(zones.values().flatten().filter(|_| shares_node).cloned());
+        let eligible = zones
+            .values()
+            .flatten()
+            .filter(|_| shares_node)
+            .cloned()
+            .collect::<Vec<_>>();
         let searches = zones
             .into_values()
             .map(|nodes| self.vacant_nodes(seen, &pod, nodes));

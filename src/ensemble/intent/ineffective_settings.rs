@@ -50,8 +50,9 @@ pub(super) fn find(settings: &Ensemble) -> Vec<String> {
         .iter()
         .map(|(key, value)| (key.as_str(), value.as_str()));
     let known = entries.clone().filter(|(key, _)| setting::is_known(key));
-    let mut all =
-        Vec::from_iter(known.filter_map(|(key, value)| setting::invisible_character(key, value)));
+    let mut all = known
+        .filter_map(|(key, value)| setting::invisible_character(key, value))
+        .collect::<Vec<_>>();
     all.extend(setting::invisible_character(
         "a JVM flag",
         &settings.jvm_flags,

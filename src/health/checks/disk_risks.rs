@@ -42,10 +42,10 @@ fn crowds(seen: &Observed) -> impl Iterator<Item = (&str, Vec<ServerId>)> {
 fn disks_on_one_node(seen: &Observed) -> Vec<Case> {
     let case = |(node, crowd): (&str, Vec<ServerId>)| {
         let room = seen.room.as_ref()?.as_ref().ok()?;
-        let others = Vec::from_iter(
-            room.iter()
-                .filter(|(name, it)| *name != node && it.is_compared),
-        );
+        let others = room
+            .iter()
+            .filter(|(name, it)| *name != node && it.is_compared)
+            .collect::<Vec<_>>();
         let mut bound = crowd.clone();
         bound.retain(|id| {
             !others.is_empty()
@@ -132,7 +132,7 @@ mod tests {
             it.claim = Some(Claim {
                 source: source.clone(),
                 ..Claim::default()
-            })
+            });
         });
         let said = finding_lines(&RESTORED_DISK, &seen).concat();
         assert!(

@@ -97,14 +97,16 @@ impl Ladder {
                 .get(*key)
                 .is_some_and(|it| it.eq_ignore_ascii_case("true"))
         };
-        let values = Vec::from_iter(self.keys.iter().map(is_on));
-        let is_own = self.name == "TLS" && settings.security.stage().is_on();
-        self.stages.iter().position(|it| *it == values && !is_own)
+        let values = self.keys.iter().map(is_on).collect::<Vec<_>>();
+        let is_managed = self.name == "TLS" && settings.security.stage().is_on();
+        self.stages
+            .iter()
+            .position(|it| *it == values && !is_managed)
     }
 
     fn skipped(&self, running: &Ensemble, wanted: &Ensemble) -> Option<Disagreement> {
         let (from, to) = (self.stage_of(running)?, self.stage_of(wanted)?);
-        let mut between = Vec::from_iter(from.min(to) + 1..from.max(to));
+        let mut between = (from.min(to) + 1..from.max(to)).collect::<Vec<_>>();
         between.sort_by_key(|it| it.abs_diff(from));
         let change = |stage: &usize| {
             let entries = self.keys.iter().zip(self.stages[*stage]);

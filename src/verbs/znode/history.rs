@@ -324,7 +324,7 @@ fn print_incidents(
             SCRIPT_PAUSE < it.start.time.saturating_sub(history.sequence.first.time);
         !history.has_older_logs || follows_pause && history.earliest.zxid <= it.start.zxid
     };
-    let rest = Vec::from_iter(rest.iter().filter(is_whole));
+    let rest = rest.iter().filter(is_whole).collect::<Vec<_>>();
     if !rest.is_empty() {
         ui.status("other incidents, with the arguments of restore that undo them:");
     }

@@ -121,7 +121,7 @@ pub(crate) async fn run(
         source,
     );
     let access = Box::pin(repair).await?;
-    let states = Vec::from_iter(verdicts.iter().map(|it| it.state));
+    let states = verdicts.iter().map(|it| it.state).collect::<Vec<_>>();
     let mut ops = skip_large_sequence_gaps(context, plan_ops(&wanted, &states));
     let versions = wanted
         .iter()
@@ -301,7 +301,7 @@ async fn compare(
 ) -> Result<Vec<Option<Verdict>>, Error> {
     let mut found = vec![None; wanted.len()];
     let mut judge = |index: usize, znode: &WalkedZnode| {
-        found[index] = Some(policy.judge(&wanted[index], znode))
+        found[index] = Some(policy.judge(&wanted[index], znode));
     };
     let existing = existing_znodes::scan(context.ui, session, wanted, Some(&mut judge))
         .await
@@ -444,7 +444,7 @@ fn confirm_overwrite(
         .iter()
         .filter(|it| 0 < it.1)
         .map(|(what, number)| format!("{what} of {}", formatting::count(number, "znode")));
-    let what = Vec::from_iter(parts).join(" and ");
+    let what = parts.collect::<Vec<_>>().join(" and ");
     if what.is_empty() {
         return Ok(());
     }

@@ -173,7 +173,7 @@ impl<'a> SubtreeReport<'a> {
             .filter(|it| 0 < it.1)
             .map(|(what, number)| format!(", {what}: {number}"));
         format!("znodes created: {created}, overwritten: {overwritten}, unchanged: {unchanged}")
-            + &String::from_iter(parts)
+            + parts.collect::<String>().as_str()
     }
 }
 
@@ -187,6 +187,6 @@ fn list(ui: &Ui, why: &str, paths: &[impl AsRef<str>]) {
     ui.warning(&format!(
         "the restore leaves {} {why}:{}",
         count(paths.len(), "znode"),
-        String::from_iter(lines)
+        lines.collect::<String>()
     ));
 }

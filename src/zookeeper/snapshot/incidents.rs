@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::collections::HashMap;
 use std::collections::HashSet;
 use std::fmt;
-use std::hash::BuildHasher;
+use std::hash::BuildHasher as _;
 use std::hash::RandomState;
 use std::iter::successors;
 
@@ -299,11 +299,10 @@ impl fmt::Display for Incident<'_> {
         let nouns = ["deletion", "overwrite", "ACL change"]
             .into_iter()
             .zip(self.counts);
-        let parts = Vec::from_iter(
-            nouns
-                .filter(|it| 0 < it.1)
-                .map(|(noun, number)| count(number, noun)),
-        );
+        let parts = nouns
+            .filter(|it| 0 < it.1)
+            .map(|(noun, number)| count(number, noun))
+            .collect::<Vec<_>>();
         f.write_str(&parts.join(" and "))?;
         if 1 < self.sessions.len() {
             write!(f, " by {} sessions", self.sessions.len())?;

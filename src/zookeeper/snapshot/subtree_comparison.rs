@@ -85,7 +85,7 @@ impl Policy<'_> {
             _ if stat.session().is_some() => return left(Some(Difference::Ephemeral)),
             Self::Keep if !has_data => return left(Some(Difference::Data)),
             Self::Keep | Self::OverwriteData => {
-                verdict.difference = (!has_acl).then_some(Difference::Acl)
+                verdict.difference = (!has_acl).then_some(Difference::Acl);
             }
             Self::Undo(undo) => {
                 let after = undo.after.get(&goal.path).and_then(Option::as_ref);

@@ -239,7 +239,7 @@ impl<'a> Op<'a> {
         let read = |node: &'a DesiredZnode| node.data.as_ref().map(ZnodeData::read).transpose();
         match *self {
             Self::Create(node) => {
-                batch.create(node.kind, &node.path, read(node)?.as_deref(), &node.acl)
+                batch.create(node.kind, &node.path, read(node)?.as_deref(), &node.acl);
             }
             Self::SetData(node, version) => batch.add(&set(node, read(node)?.as_deref(), version)),
             Self::RaiseVersion(node, first, writes) => {

@@ -446,7 +446,10 @@ async fn a_period_needs_only_its_own_files_and_the_whole_of_a_deletion() {
 
 #[tokio::test(start_paused = true)]
 async fn a_terminal_gets_one_screen_unless_a_period_is_given() {
-    let steps = Vec::from_iter((0..40).map(|it| format!("+/n{it}"))).join(" ");
+    let steps = (0..40)
+        .map(|it| format!("+/n{it}"))
+        .collect::<Vec<_>>()
+        .join(" ");
     let world = ensemble([&Disk::new(&steps); 3]).await;
     let screen = world.on_terminal(200, "znode history zk").await;
     assert!(screen.lines().count() < 24 && screen.ends_with("/n39\n"));

@@ -397,7 +397,10 @@ async fn a_repeated_command_keeps_what_its_flags_omit() {
         let record = record["data"]["schedule"].as_str().unwrap();
         let record: serde_json::Value = serde_json::from_str(record).unwrap();
         let flags = record["flags"].as_array().unwrap().iter();
-        Vec::from_iter(flags.map(|it| it.as_str().unwrap())).join(" ")
+        flags
+            .map(|it| it.as_str().unwrap())
+            .collect::<Vec<_>>()
+            .join(" ")
     };
     let all = "--keep 90 --keep-days 30 --compression zstd --timeout 1h --ephemeral-storage 2Gi \
                --s3-endpoint http://localhost:1 --service-account-annotation a=b";

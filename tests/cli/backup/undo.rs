@@ -47,7 +47,7 @@ impl History {
 
     /// Several operations form a multi.
     fn run(&mut self, session: i64, ops: &[Op<'_>]) {
-        let parts = Vec::from_iter(ops.iter().map(|it| self.apply(*it)));
+        let parts = ops.iter().map(|it| self.apply(*it)).collect::<Vec<_>>();
         let mut bytes = Encoder::default();
         if let [(opcode, body)] = &parts[..] {
             bytes.int(*opcode).raw(body.bytes());
@@ -68,7 +68,7 @@ impl History {
                 .int(1)
                 .int(perms)
                 .ustring(Some("world"))
-                .ustring(Some("anyone"))
+                .ustring(Some("anyone"));
         };
         let mut create = |body: &mut Encoder, path: &str, data: &str| {
             self.nodes.insert(
@@ -172,8 +172,9 @@ async fn undo(world: &World) -> String {
 /// Returns the znodes that the incident has changed.
 fn random_incident(history: &mut History, random: &mut Rng) -> Vec<String> {
     let sessions = 1 + random.usize(..3);
-    let mut victims =
-        Vec::from_iter((0..3).flat_map(|it| history.children(&format!("/app/d{it}"))));
+    let mut victims = (0..3)
+        .flat_map(|it| history.children(&format!("/app/d{it}")))
+        .collect::<Vec<_>>();
     let mut affected = Vec::new();
     for _ in 0..3 + random.usize(..10) {
         let session = i64::try_from(10 + random.usize(..sessions)).unwrap();
@@ -256,10 +257,13 @@ async fn a_random_incident_is_undone_amid_other_traffic() {
                 );
             }
         });
-        let named = Vec::from_iter(said.lines().filter_map(|it| it.strip_prefix("  /")));
+        let named = said
+            .lines()
+            .filter_map(|it| it.strip_prefix("  /"))
+            .collect::<Vec<_>>();
         assert_eq!(
             named,
-            Vec::from_iter(later.iter().map(|it| &it[1..])),
+            later.iter().map(|it| &it[1..]).collect::<Vec<_>>(),
             "ZNODE_SEED={seed}\n{said}"
         );
         let again = undo(&world).await;

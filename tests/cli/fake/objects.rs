@@ -170,7 +170,7 @@ impl Store {
         for claim in claims {
             let version = self.version();
             self.change("persistentvolumeclaims", claim, |it| {
-                it["metadata"]["resourceVersion"] = version
+                it["metadata"]["resourceVersion"] = version;
             });
         }
         self.run_trial(&key);

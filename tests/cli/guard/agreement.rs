@@ -24,7 +24,9 @@ async fn the_printed_stages_lead_to_the_settings() {
             .stderr
             .lines()
             .filter(|it| it.starts_with("hint: stage"));
-        let printed = Vec::from_iter(printed.filter_map(|it| it.split_once("kubectl zk ")));
+        let printed = printed
+            .filter_map(|it| it.split_once("kubectl zk "))
+            .collect::<Vec<_>>();
         assert_eq!(printed.len(), stages, "{change}: {first}");
         for (_, stage) in printed {
             world.zk(stage).await.succeeded();

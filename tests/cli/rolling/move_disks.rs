@@ -458,7 +458,7 @@ async fn a_bad_setting_costs_no_unmarked_disk_that_was_in_sync() {
     let world = created(3, 0).await;
     world.api.store(|store| {
         store.change(CLAIMS, "data-zk-server-2-0", |it| {
-            it["metadata"]["annotations"] = json!({})
+            it["metadata"]["annotations"] = json!({});
         });
         store
             .controllers

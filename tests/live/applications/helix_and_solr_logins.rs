@@ -40,7 +40,7 @@ fn write_below_a_protected_chroot() {
 #[live_test(tier = full, area = clients, minutes = 2)]
 fn flink_and_bookkeeper_log_in_with_the_printed_files() {
     let applications = [("flink", "cluster"), ("bookkeeper", "ledgers")];
-    applications.iter().for_each(|it| fetch(it.0));
+    applications.map(|it| it.0).into_iter().for_each(fetch);
     let namespace = Namespace::new("flink-bookkeeper");
     let zk = &namespace.create("zk", &["--replicas=1", "--sasl"]);
     for (name, znode) in applications {

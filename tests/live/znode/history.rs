@@ -98,7 +98,9 @@ fn an_incident_of_several_kinds_is_undone() {
             .1
             .into_values()
             .filter(|it| it.is_within("/app/box"));
-        Vec::from_iter(znodes.map(|it| (it.path, it.data, it.stat.owner, it.stat.version)))
+        znodes
+            .map(|it| (it.path, it.data, it.stat.owner, it.stat.version))
+            .collect::<Vec<_>>()
     };
     for line in [
         "/app/a old -p",
@@ -121,7 +123,7 @@ fn an_incident_of_several_kinds_is_undone() {
         run(&format!("znode {line}"));
     }
     let zxids = run("znode history zk /app -o jsonpath={.items[*].lastZxid}");
-    let [.., first, _, _, last] = Vec::from_iter(zxids.split_whitespace())[..] else {
+    let [.., first, _, _, last] = zxids.split_whitespace().collect::<Vec<_>>()[..] else {
         panic!("{zxids}");
     };
     run("znode set zk /app/b newer");

@@ -218,7 +218,10 @@ async fn a_throttled_write_is_repeated_ten_times() {
         matches!(fault, Fault::TooManyRequests { budget: false, .. }),
         "{fault:?}"
     );
-    assert_eq!(script.times(), Vec::from_iter((0..=10).map(|it| it * 1000)));
+    assert_eq!(
+        script.times(),
+        (0..=10).map(|it| it * 1000).collect::<Vec<_>>()
+    );
 }
 
 #[tokio::test(start_paused = true)]

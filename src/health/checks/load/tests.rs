@@ -152,7 +152,7 @@ fn the_limit_is_that_of_the_intent_or_else_of_the_servers() {
         let mut seen = fixture::ensemble(3, 3);
         match (flags, &mut seen.intent) {
             (Some(flags), Intent::Known(it)) => {
-                (it.jvm_flags, it.defaults.safeguards) = (flags.to_owned(), false)
+                (it.jvm_flags, it.defaults.safeguards) = (flags.to_owned(), false);
             }
             (_, intent) => *intent = Intent::Absent,
         }

@@ -134,6 +134,6 @@ fn incidents_are_grouped_and_the_likeliest_comes_first() {
                 ZnodePath::from_server(it.prefix)
             )
         });
-        assert_eq!(Vec::from_iter(found).join("; "), expected, "{log}");
+        assert_eq!(found.collect::<Vec<_>>().join("; "), expected, "{log}");
     }
 }
