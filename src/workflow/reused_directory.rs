@@ -1,6 +1,5 @@
 //! Detects a new claim that came with old files, as it can on minikube.
 
-use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -8,7 +7,6 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::restore::earlier_uuid::is_first_container;
-use crate::zookeeper::admin;
 
 /// Fails if a server has started with data on the claim that it has just been given.
 pub(crate) async fn require_empty_start(
@@ -21,7 +19,7 @@ pub(crate) async fn require_empty_start(
         None => {
             context.ui.warning(&format!(
                 "it is unknown whether the new disk of server {id} was empty: the server has \
-                 restarted since, or its AdminServer does not answer"
+                 restarted since, or its log does not show its start (get pods/log)"
             ));
             Ok(())
         }
@@ -38,22 +36,16 @@ pub(crate) async fn require_empty_start(
     }
 }
 
-/// Only a server that has been in a quorum has a member list with a version in its file name.
+/// A server's first action is to load its disk.
 async fn has_resumed(context: &Context<'_>, seen: &Observed, id: ServerId) -> Option<bool> {
     let member = seen.members.get(&id)?;
     let pod = member
         .pod
         .as_ref()
         .filter(|_| is_first_container(member, seen) == Some(true))?;
-    let dial = context.cluster.dial(&seen.namespace);
-    let server = Access::new(&*dial, pod, context.cluster.deadline());
-    let key = "initial_configuration";
-    let report = admin::command(server.admin().await.ok()?, key, server.deadline())
-        .await
-        .ok()?;
-    let file = report[key]
-        .as_str()?
-        .lines()
-        .find_map(|it| it.strip_prefix("dynamicConfigFile="))?;
-    Some(!file.ends_with(".dynamic"))
+    let loads = context.cluster.search_log(pod, None, |_, line| {
+        let is_empty = line.contains("Unexpected empty data tree");
+        (is_empty || line.contains("Reading snapshot ")).then_some(!is_empty)
+    });
+    loads.await?.first().copied()
 }

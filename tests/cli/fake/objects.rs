@@ -77,6 +77,10 @@ impl Store {
                 200,
                 format!("{} the first line\n", self.rotated.unwrap_or_default()).into(),
             ),
+            "get" if key(asked).2.ends_with("/log") && self.is_search_of_silent_log(asked) => (
+                200,
+                "2026-01-01T00:00:00Z WARN - Unexpected empty data tree\n".into(),
+            ),
             "get" if key(asked).2.ends_with("/log") => (200, self.log(&key(asked).2).into()),
             "get" if asked.resource == "version" => (200, json!({"gitVersion": "v1.36.0"})),
             "get" if asked.resource == "discovery" => {
@@ -238,6 +242,14 @@ impl Store {
     pub(crate) fn version(&mut self) -> Value {
         self.last += 1;
         self.last.to_string().into()
+    }
+
+    /// Whether the request reads all of a log, and the test has filled none.
+    fn is_search_of_silent_log(&self, asked: &ApiRequest) -> bool {
+        let limits = ["tailLines", "sinceSeconds", "limitBytes", "follow"];
+        self.logs.is_empty()
+            && self.log.is_empty()
+            && limits.iter().all(|it| asked.parameter(it).is_none())
     }
 
     fn log(&self, name: &str) -> &'static str {

@@ -83,12 +83,8 @@ pub(crate) fn admin(server: &Server, request: &str) -> Vec<u8> {
         for &(key, value) in properties {
             body[key] = value.into();
         }
-        return http_response(&body);
-    }
-    if command == "initial_configuration" {
-        // A test can trade the padding for a version, and keep the length.
-        let text = "dynamicConfigFile=/data/conf/padding/zoo.cfg.dynamic\n";
-        return http_response(&serde_json::json!({"error": null, command: text}));
+        let length = body.to_string().len();
+        return format!("HTTP/1.1 200 OK\r\nContent-Length: {length}\r\n\r\n{body}").into();
     }
     let file = match command {
         "server_stats" | "ruok" | "monitor" | "leader" => format!("admin-{command}"),
@@ -96,11 +92,6 @@ pub(crate) fn admin(server: &Server, request: &str) -> Vec<u8> {
     };
     assert!(server.admin);
     read(&file)
-}
-
-fn http_response(body: &serde_json::Value) -> Vec<u8> {
-    let length = body.to_string().len();
-    format!("HTTP/1.1 200 OK\r\nContent-Length: {length}\r\n\r\n{body}").into()
 }
 
 fn recorded(server: &Server, word: &str) -> Vec<u8> {

@@ -293,8 +293,8 @@ async fn without_disks() {
 #[tokio::test(start_paused = true)]
 async fn a_new_claim_with_the_old_files_is_a_failure() {
     let world = broken().await;
-    let (joined, resumed) = ("padding/zoo.cfg.dynamic", "zoo.cfg.dynamic.1000000");
-    world.servers.respond_with(joined, resumed.to_owned());
+    let log = "2026-01-01T00:00:00Z INFO - Reading snapshot /data/version-2/snapshot.0\n";
+    world.api.store(|it| it.log = log);
     let failed = world.zk("replace zk --id 2 --yes").await;
     assert!(
         failed
@@ -303,7 +303,7 @@ async fn a_new_claim_with_the_old_files_is_a_failure() {
             .contains("started with its earlier data"),
         "{failed}"
     );
-    world.servers.respond_with(joined, joined.to_owned());
+    world.api.store(|it| it.log = "");
     let reused = disk(&world, 2);
     world
         .zk_answering("y", hinted(&failed)[0])
