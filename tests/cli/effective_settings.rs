@@ -74,6 +74,16 @@ async fn what_would_not_take_effect_is_refused() {
             "--config 'snapshot.compression.method=gz # smaller'",
             "no inline comments",
         ),
+        ("--config ssl.clientAuth=required", "none, want or need"),
+        ("--jvm-flags=-Djute.maxbuffer=10", "which a session needs"),
+        (
+            "--jvm-flags=-Djute.maxBuffer=4194304",
+            "write -Djute.maxbuffer",
+        ),
+        (
+            "--jvm-flags='-Djute.maxbuffer=4000 -Djute.maxbuffer=2000'",
+            "set twice",
+        ),
         ("--config ssl.ocsp=yes", "use true or false"),
         ("--config snapshotSizeFactor=2", "up to 1"),
         ("--config extendedTypesEnabled=yes", "use true or false"),

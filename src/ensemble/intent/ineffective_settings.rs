@@ -60,6 +60,7 @@ pub(super) fn find(settings: &Ensemble) -> Vec<String> {
     let flags = settings.jvm_flags.split_whitespace();
     let sizes = flags.filter_map(|it| Some((MAX_BUFFER, it.strip_prefix("-Djute.maxbuffer=")?)));
     let values = entries.chain(properties.clone()).chain(sizes);
+    all.extend(lost_properties(&settings.jvm_flags));
     all.extend(values.filter_map(|(key, value)| misread(key, value)));
     all.extend(
         settings
@@ -87,6 +88,12 @@ fn misread(key: &str, value: &str) -> Option<String> {
     let wanted = match key {
         "admin.enableServer" if value != "false" && !is_any(&["true"]) => {
             "true or false, in lower case"
+        }
+        "ssl.clientAuth" | "ssl.quorum.clientAuth" if !is_any(&["none", "want", "need", ""]) => {
+            "none, want or need"
+        }
+        MAX_BUFFER if value.parse().is_ok_and(|it: u32| it < 256) => {
+            "256 or more, which a session needs"
         }
         "leaderServes" if !is_any(&["yes", "true"]) => "yes",
         "snapshot.compression.method" if !is_any(&["gz", "snappy", ""]) => "gz, snappy or empty",
@@ -133,6 +140,25 @@ fn foreign_spelling(key: &str) -> Option<String> {
     let mut known = setting::known_keys().filter(|_| !setting::is_known(key));
     let known = known.find(|it| letters(it) == bare.unwrap_or(&given))?;
     Some(format!("ZooKeeper ignores the key {key}: write {known}"))
+}
+
+/// Finds ZooKeeper's system properties that have the wrong case, or that a later flag sets again.
+fn lost_properties(flags: &str) -> Vec<String> {
+    let properties = flags
+        .split_whitespace()
+        .filter_map(|it| it.strip_prefix("-D")?.split_once('='));
+    let properties: Vec<(&str, &str)> = properties.collect();
+    let names = setting::known_keys().map(|it| format!("zookeeper.{it}"));
+    let names: Vec<String> = names.chain([MAX_BUFFER.to_owned()]).collect();
+    let problem = |&(name, value): &(&str, &str)| {
+        let known = names.iter().find(|it| it.eq_ignore_ascii_case(name))?;
+        if known != name {
+            return Some(format!("ZooKeeper ignores -D{name}: write -D{known}"));
+        }
+        let (_, last) = properties.iter().rfind(|it| it.0 == name)?;
+        (*last != value).then(|| format!("-D{name} is set twice, to different values: remove one"))
+    };
+    properties.iter().filter_map(problem).collect()
 }
 
 fn ignored_property(settings: &Ensemble, key: &str, value: &str) -> Option<String> {
