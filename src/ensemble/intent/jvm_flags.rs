@@ -88,6 +88,26 @@ fn problem(word: &str) -> Option<String> {
     })
 }
 
+/// Joins two lists of flags, without the inherited system properties that `given` sets too.
+pub(crate) fn inherit(inherited: &str, given: &str) -> String {
+    fn property(flag: &str) -> Option<&str> {
+        flag.strip_prefix("-D")?.split('=').next()
+    }
+    let is_given = |name| {
+        given
+            .split_whitespace()
+            .any(|it| property(it) == Some(name))
+    };
+    let kept = inherited
+        .split_whitespace()
+        .filter(|it| !property(it).is_some_and(is_given));
+    kept.chain([given])
+        .collect::<Vec<_>>()
+        .join(" ")
+        .trim()
+        .to_owned()
+}
+
 /// Whether Java reads further flags from a file that this flag names.
 pub(crate) fn is_options_file(flag: &str) -> bool {
     flag.starts_with('@') || flag.starts_with("-XX:VMOptionsFile=")
@@ -107,6 +127,11 @@ pub(crate) fn may_hide_properties(flag: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_given_property_replaces_the_inherited_one() {
+        assert_eq!(inherit("-Da=1 -Db=1 -Xss1m", "-Da=2"), "-Db=1 -Xss1m -Da=2");
+    }
 
     #[test]
     fn valid_flags_are_accepted() {

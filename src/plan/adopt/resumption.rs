@@ -3,6 +3,7 @@
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::diff::Naming;
+use crate::ensemble::intent::jvm_flags::inherit;
 use crate::plan::adopt::source_logins::SourceLogins;
 
 /// Returns the settings to which the flags of a later run apply.
@@ -23,8 +24,7 @@ pub(crate) fn jvm_flags(existing: &Ensemble, given: &str) -> Option<String> {
     }
     let mut current = existing.jvm_flags.split_whitespace();
     let limit = current.find(|flag| flag.starts_with("-Djute.maxbuffer="));
-    let joined = format!("{} {given}", limit.unwrap_or_default());
-    Some(joined.trim().to_owned())
+    Some(inherit(limit.unwrap_or_default(), given))
 }
 
 /// Returns the intent with the corrections in `desired`, or the differences that are not allowed.

@@ -13,6 +13,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Method;
+use crate::ensemble::intent::jvm_flags;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
@@ -308,11 +309,11 @@ async fn new_ensemble(
     if flags.change.memory.is_some() {
         defaults.heap = None;
     }
-    // The flag would otherwise drop `jute.maxbuffer`. Its own values come last, and win.
+    // The flag would otherwise drop `jute.maxbuffer`.
     flags.change.jvm_flags = flags
         .change
         .jvm_flags
-        .map(|it| format!("{} {it}", defaults.jvm_flags).trim().to_owned());
+        .map(|it| jvm_flags::inherit(&defaults.jvm_flags, &it));
     let mut omitted = flags.omitted();
     let mut ensemble = protect(flags.over(defaults.clone())?)?;
     ensemble.size_init_limit();
