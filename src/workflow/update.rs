@@ -110,7 +110,8 @@ pub(crate) async fn run_without_output(
     // Until a changed setting is stored, `--undo` would revert the previous update.
     let begun = attempt(context, options, first.updating || !found.intent.is_empty());
     let planned = RefCell::new(
-        Pass::new(found, first, |id| options.limits.was_down(first, id)).forced(options.force),
+        Pass::new(found, first, |id| options.limits.was_down(first, id))
+            .forced(options.force && first.updating),
     );
     let mut drive = Drive {
         context,
@@ -234,8 +235,8 @@ pub(crate) async fn check(
         old_disks.retain(|id, _| pass.roles().contains_key(id));
     }
     let (found, templates) = Box::pin(changes(context, options, seen, &pass, &old_disks)).await?;
-    let found =
-        Pass::new(found, seen, |id| options.limits.was_down(seen, id)).forced(options.force);
+    let found = Pass::new(found, seen, |id| options.limits.was_down(seen, id))
+        .forced(options.force && seen.updating);
     let drive = Drive {
         context,
         name: &options.name,
@@ -328,7 +329,8 @@ async fn run_passes(
             ..fresh
         };
         let was_down = |id| steps.is_empty() && options.limits.was_down(first, id);
-        planned.replace(Pass::new(changes, &seen, was_down).forced(options.force));
+        planned
+            .replace(Pass::new(changes, &seen, was_down).forced(options.force && first.updating));
         let result = Box::pin(guard.run_tracked(drive, lease, &track)).await?;
         steps.extend(result.steps);
         if pass == *desired {

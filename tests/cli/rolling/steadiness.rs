@@ -63,8 +63,8 @@ async fn after_a_drop() -> World {
         });
         report(&world, 1, 2);
     };
-    let began = Instant::now();
-    let (failed, ()) = tokio::join!(world.zk(UPDATE), drop_out);
+    let (began, forced) = (Instant::now(), format!("{UPDATE} --force"));
+    let (failed, ()) = tokio::join!(world.zk(&forced), drop_out);
     assert!(failed.failed().stderr.contains("dropped out"), "{failed}");
     assert!(began.elapsed() < Duration::from_secs(60) && updated(&world) == 1);
 
