@@ -19,7 +19,7 @@ pub(crate) async fn require_empty_start(
         None => {
             context.ui.warning(&format!(
                 "it is unknown whether the new disk of server {id} was empty: the server has \
-                 restarted since, or its log does not show its start (get pods/log)"
+                 restarted since, or its log is unreadable or above the level info"
             ));
             Ok(())
         }

@@ -48,7 +48,7 @@ pub(super) async fn read(
                 } else if range.last < it.zxid {
                     ops_below(root, it)
                         .filter(|it| paths.contains(&it.1))
-                        .for_each(|it| later.add(it));
+                        .for_each(|op| later.add(it.zxid, op));
                 }
             })?;
             Ok((ends == [true; 2]).then_some((ops, later)))

@@ -140,6 +140,13 @@ impl<'a> SubtreeReport<'a> {
                 &Vec::from_iter(unknown),
             );
         }
+        if let Some(last) = undo.and_then(|it| it.later.last)
+            && self.first(Difference::WrittenLater).is_some()
+        {
+            ui.status(&format!(
+                "the later writes end at {last:#x}; a range up to there undoes them too"
+            ));
+        }
         if let [first, others @ ..] = &self.ahead[..] {
             let others = if others.is_empty() {
                 String::new()

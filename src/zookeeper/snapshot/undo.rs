@@ -44,10 +44,13 @@ pub(crate) fn ops_below<'a>(
 pub(crate) struct LaterWrites {
     pub(crate) data: HashSet<String>,
     pub(crate) acls: HashSet<String>,
+    /// The last of those transactions.
+    pub(crate) last: Option<i64>,
 }
 
 impl LaterWrites {
-    pub(crate) fn add(&mut self, (_, path, op): LoggedOp) {
+    pub(crate) fn add(&mut self, zxid: i64, (_, path, op): LoggedOp) {
+        self.last = Some(zxid);
         if !matches!(op, TxnOp::Data { .. }) {
             self.acls.insert(path.clone());
         }

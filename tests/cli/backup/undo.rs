@@ -406,6 +406,10 @@ async fn a_later_write_counts_even_if_it_leaves_what_the_incident_left() {
         said.contains("after these transactions:\n  /app/a\n  /app/b\n"),
         "{said}"
     );
+    assert!(
+        said.contains("the later writes end at 0x100000009;"),
+        "{said}"
+    );
     world.servers.tree(|tree| {
         let data = |path: &str| tree.nodes.get(path).and_then(|it| it.data.as_deref());
         assert_eq!(["/app/a", "/app/b"].map(data), [Some(&b"bad"[..]), None]);
