@@ -333,6 +333,7 @@ fn all_adoptions() {
         "1; adopt; delete-data;",
         "1; delete; adopt;",
         "2; adopt; replace-1;",
+        "2; adopt-undo; adopt-undo;",
     ];
     let (pairs, strides) = match env::var("SEARCH").as_deref() {
         Ok("all") => (adoption_pairs(), FEW),

@@ -146,7 +146,8 @@ impl Schedule {
         let verb = match phase().as_deref() {
             None | Some("done") => None,
             _ if change["goal"]["deleteData"] == true => Some("delete-data"),
-            _ if change["goal"]["detail"]["adoption"] != "old" => {
+            // The first announcement has the format of 0.1.2, and stays if both commands refuse.
+            _ if change["goal"]["detail"]["adoption"] != "old" && change["wish"] != "old" => {
                 return Some(vec![format!("unannounced adoption: {change}")]);
             }
             Some("undoing") => Some("adopt-undo"),
