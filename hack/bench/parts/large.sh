@@ -24,7 +24,7 @@ await_recovery() { await 900 'the ensemble is healthy' zk status bench --exit-co
 metric() { zk exec bench mntr --id "$1" | awk -v name="zk_$2" '$1 == name { print $2; found = 1 } END { exit !found }'; }
 
 # timing ID NAME: prints the mean of a timing since the server started, in seconds.
-timing() { calculate "$(metric "$1" "$2_sum") / $(metric "$1" "$2_count") / 1000"; }
+timing() { calculate "$(metric "$1" "sum_$2") / $(metric "$1" "cnt_$2") / 1000"; }
 
 # Every election that reaches a quorum raises the accepted epoch, even if its leader is abandoned.
 epoch() { kube exec "bench-server-$(leader_id)-0" -- cat /data/version-2/acceptedEpoch; }
