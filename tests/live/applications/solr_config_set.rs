@@ -53,7 +53,10 @@ fn solr_loads_an_uploaded_config_set() {
             == 2
     });
     let page = request("admin/zookeeper/status", &[]).ok();
-    assert!(page.contains("green"), "{page}");
+    assert!(
+        page.contains(r#""ok":true"#) && !page.contains(r#""red""#),
+        "{page}"
+    );
     request(
         "admin/collections?action=CREATE&name=books&numShards=1&collection.configName=books",
         &[],
