@@ -19,7 +19,8 @@ pub(crate) async fn require_empty_start(
         None => {
             context.ui.warning(&format!(
                 "it is unknown whether the new disk of server {id} was empty: the server has \
-                 restarted since, or its log is unreadable or above the level info"
+                 restarted since, or logs less than info, or its log cannot be read \
+                 (get pods/log)"
             ));
             Ok(())
         }
