@@ -7,7 +7,8 @@ use crate::harness::namespace::Namespace;
 fn ttl_znodes_survive_undo_and_recreation() {
     let namespace = Namespace::new("guard");
     let run = |line: &str| namespace.zk(&line.split(' ').collect::<Vec<&str>>());
-    let flags = ["--replicas", "1"];
+    // With the default extra size, the server could read the large transaction under any limit.
+    let flags = ["--replicas=1", "--config=jute.maxbuffer.extrasize=1024"];
     let zk = namespace.create("zk", &flags);
     zk.roll("update --config extendedTypesEnabled=true --jvm-flags=-Djute.maxbuffer=8388608")
         .ok();

@@ -163,7 +163,8 @@ pub(crate) fn relabelled(zk: &Ensemble<'_>) {
 #[live_test(tier = gate, area = disks, minutes = 2)]
 fn a_limit_that_is_too_small() {
     let namespace = Namespace::new("max-buffer");
-    let zk = namespace.create("zk", &[]);
+    // With the default extra size, the servers could read the znode under any limit.
+    let zk = namespace.create("zk", &["--config=jute.maxbuffer.extrasize=1024"]);
     let written = zk.write(100);
     let big = "zkCli.sh create /big $(head -c 30000 /dev/zero | tr '\\0' x)";
     zk.in_pod(1, &["bash", "-c", big]).ok();
