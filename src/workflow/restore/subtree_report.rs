@@ -144,7 +144,8 @@ impl<'a> SubtreeReport<'a> {
             && self.first(Difference::WrittenLater).is_some()
         {
             ui.status(&format!(
-                "the later writes end at {last:#x}; a range up to there undoes them too"
+                "the later writes end at {last:#x}; a range up to there would undo every \
+                 deletion, overwrite and ACL change in this subtree until then, but no creation"
             ));
         }
         if let [first, others @ ..] = &self.ahead[..] {

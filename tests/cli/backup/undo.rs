@@ -320,7 +320,7 @@ async fn kinds_versions_and_the_new_jobs_of_a_queue_survive() {
     hint: to undo 5 deletions at 2026-01-01T00:01:00.080Z: kubectl zk restore zk --path /app/q --transactions 0x100000004-0x100000004 -n default
     Warning: the restore leaves 1 znode that a client wrote or deleted after these transactions:
       /app/q/job0000000000
-    the later writes end at 0x100000005; a range up to there undoes them too
+    the later writes end at 0x100000005; a range up to there would undo every deletion, overwrite and ACL change in this subtree until then, but no creation
     restored znodes have new transaction ids, times and ACL versions, and a TTL begins again
     ensemble/zk: znodes created: 3, overwritten: 0, unchanged: 1, left different: 1
     ");
