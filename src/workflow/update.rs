@@ -111,7 +111,7 @@ pub(crate) async fn run_without_output(
     let begun = attempt(context, options, first.updating || !found.intent.is_empty());
     let planned = RefCell::new(
         Pass::new(found, first, |id| options.limits.was_down(first, id))
-            .forced(options.force && first.updating),
+            .forced(options.force && first.is_updating_to(desired)),
     );
     let mut drive = Drive {
         context,
@@ -236,7 +236,7 @@ pub(crate) async fn check(
     }
     let (found, templates) = Box::pin(changes(context, options, seen, &pass, &old_disks)).await?;
     let found = Pass::new(found, seen, |id| options.limits.was_down(seen, id))
-        .forced(options.force && seen.updating);
+        .forced(options.force && seen.is_updating_to(desired));
     let drive = Drive {
         context,
         name: &options.name,
@@ -329,8 +329,10 @@ async fn run_passes(
             ..fresh
         };
         let was_down = |id| steps.is_empty() && options.limits.was_down(first, id);
-        planned
-            .replace(Pass::new(changes, &seen, was_down).forced(options.force && first.updating));
+        planned.replace(
+            Pass::new(changes, &seen, was_down)
+                .forced(options.force && first.is_updating_to(desired)),
+        );
         let result = Box::pin(guard.run_tracked(drive, lease, &track)).await?;
         steps.extend(result.steps);
         if pass == *desired {

@@ -84,6 +84,19 @@ async fn only_force_continues_after_a_drop() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn force_does_not_shorten_the_trial_of_other_settings() {
+    let world = created("--config syncLimit=5").await;
+    report(&world, 9, 1);
+    for flags in ["--config snapCount=5000", "--config snapCount=6000 --force"] {
+        let stopped = world
+            .zk(&format!("update zk {flags} --yes --timeout 1m"))
+            .await;
+        assert!(stopped.stderr.contains("stays in sync"), "{stopped}");
+        assert_eq!(updated(&world), 1);
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_first_server_that_drops_out_fails_the_change() {
     let world = after_a_drop().await;
     let status = world
