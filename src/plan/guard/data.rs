@@ -7,6 +7,7 @@ use serde_json::json;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::intent::jvm_flags::inherit;
 use crate::ensemble::intent::jvm_flags::is_for_java;
 use crate::ensemble::intent::jvm_flags::is_options_file;
 use crate::ensemble::intent::jvm_flags::may_hide_properties;
@@ -102,8 +103,7 @@ pub(crate) fn intent_for_disks(seen: &Observed) -> Option<Ensemble> {
         }
         let (limit, _) = danger::record_limits(server);
         if danger::record_limits(&intent).0 < limit {
-            let flags = format!("{} -Djute.maxbuffer={limit}", intent.jvm_flags);
-            flags.trim().clone_into(&mut intent.jvm_flags);
+            intent.jvm_flags = inherit(&intent.jvm_flags, &format!("-Djute.maxbuffer={limit}"));
         }
     }
     Some(intent)
