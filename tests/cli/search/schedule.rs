@@ -147,7 +147,9 @@ impl Schedule {
             None | Some("done") => None,
             _ if change["goal"]["deleteData"] == true => Some("delete-data"),
             // The first announcement has the format of 0.1.2, and stays if both commands refuse.
-            _ if change["goal"]["detail"]["adoption"] != "old" && change["wish"] != "old" => {
+            _ if change["goal"]["detail"]["adoption"] != "old"
+                && (change["id"] != "killed" || change["wish"] != "old") =>
+            {
                 return Some(vec![format!("unannounced adoption: {change}")]);
             }
             Some("undoing") => Some("adopt-undo"),
