@@ -164,23 +164,32 @@ impl Table {
 pub(crate) fn lines<const N: usize>(
     rows: impl Iterator<Item = [String; N]> + Clone,
 ) -> impl Iterator<Item = String> {
-    let rows = rows.map(|row| row.map(|text| Cell::new(text).text));
+    let rows = rows.map(|row| row.map(measured));
     let widths = rows
         .clone()
         .fold([usize::from(MIN_COLUMN_WIDTH); N], |widths, row| {
-            std::array::from_fn(|column| {
-                widths[column].max(row[column].width() + usize::from(GUTTER))
-            })
+            std::array::from_fn(|column| widths[column].max(row[column].1 + usize::from(GUTTER)))
         });
     rows.map(move |row| {
-        let mut line = String::new();
-        for (text, width) in row.iter().zip(widths) {
+        let mut line = String::with_capacity(widths.iter().sum());
+        for ((text, used), width) in row.iter().zip(widths) {
             line.push_str(text);
-            line.extend(std::iter::repeat_n(' ', width - text.width()));
+            line.extend(std::iter::repeat_n(' ', width - used));
         }
         line.truncate(line.trim_end().len());
         line + "\n"
     })
+}
+
+/// Returns the text as a cell shows it, and its width. Most cells need no escaping.
+fn measured(text: String) -> (String, usize) {
+    if !text.is_empty() && text.bytes().all(|it| it.is_ascii_graphic()) {
+        let width = text.len();
+        return (text, width);
+    }
+    let text = Cell::new(text).text;
+    let width = text.width();
+    (text, width)
 }
 
 impl Cell {

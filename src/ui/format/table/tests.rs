@@ -91,3 +91,20 @@ fn overflowing_columns_continue_in_a_second_table() {
     );
     assert_eq!(table.render(false, paper).lines().count(), 1);
 }
+
+#[test]
+fn lazy_rows_look_like_a_table() {
+    let rows = [
+        ["NAME", "PATH"],
+        ["", "/a"],
+        ["日本語", "/b c"],
+        [" x\u{1b}y\nz", "/d"],
+        ["plain-text", "/e"],
+    ];
+    let mut table = Table::new(rows[0]);
+    for row in &rows[1..] {
+        table.row(row.map(Cell::new));
+    }
+    let lazy = lines(rows.iter().map(|row| row.map(str::to_owned)));
+    assert_eq!(lazy.collect::<String>(), table.render(true, false));
+}
