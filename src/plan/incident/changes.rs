@@ -80,15 +80,18 @@ fn has_dropped_out(seen: &Observed, member: &Member) -> bool {
 
 /// Returns a server that is down for a reason that going back would remove.
 fn broken_by_update(seen: &Observed) -> Option<&Member> {
-    let is_undo = seen
-        .change
-        .as_ref()
-        .is_some_and(|it| it.aim.verb == Operation::Undo);
     let before = seen
         .intent_before_update()
-        .filter(|_| !is_undo && !seen.is_going_back())?;
+        .filter(|_| !seen.is_going_back())?;
     if let Some(member) = seen.updated_members().find(|it| has_dropped_out(seen, it)) {
         return Some(member);
+    }
+    if seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.verb == Operation::Undo)
+    {
+        return None;
     }
     let now = seen.ensemble()?;
     let is_unproven = seen.is_update_unproven();

@@ -52,7 +52,13 @@ async fn the_first_server_must_stay_in_sync_for_a_sync_limit() {
 /// The first server has dropped out once, and has stayed in sync since.
 async fn after_a_drop() -> World {
     let world = created("").await;
-    report(&world, 1, 1);
+    drop_out_during(&world, &format!("{UPDATE} --force")).await;
+    assert_eq!(updated(&world), 1);
+    world
+}
+
+async fn drop_out_during(world: &World, command: &str) {
+    report(world, 1, 1);
     let drop_out = async {
         tokio::time::sleep(Duration::from_secs(30)).await;
         world.api.store(|store| {
@@ -61,15 +67,13 @@ async fn after_a_drop() -> World {
                     Timestamp::now().to_string().into();
             });
         });
-        report(&world, 1, 2);
+        report(world, 1, 2);
     };
-    let (began, forced) = (Instant::now(), format!("{UPDATE} --force"));
-    let (failed, ()) = tokio::join!(world.zk(&forced), drop_out);
+    let began = Instant::now();
+    let (failed, ()) = tokio::join!(world.zk(command), drop_out);
     assert!(failed.failed().stderr.contains("dropped out"), "{failed}");
-    assert!(began.elapsed() < Duration::from_secs(60) && updated(&world) == 1);
-
-    report(&world, 20, 2);
-    world
+    assert!(began.elapsed() < Duration::from_secs(60));
+    report(world, 20, 2);
 }
 
 #[tokio::test(start_paused = true)]
@@ -81,6 +85,22 @@ async fn only_force_continues_after_a_drop() {
         .await;
     world.typed(&other.stdout).await.succeeded();
     assert_eq!(updated(&world), 3);
+}
+
+#[tokio::test(start_paused = true)]
+async fn both_next_steps_lead_out_of_a_drop_in_the_undo_of_a_finished_update() {
+    for step in ["next", "otherwise"] {
+        let world = created("").await;
+        world.zk(UPDATE).await.succeeded();
+        drop_out_during(&world, "update zk --undo --yes").await;
+        let offered = world
+            .zk(&format!(
+                "status zk -o jsonpath={{.nextStep.{step}.command}}"
+            ))
+            .await;
+        world.typed(&offered.stdout).await.succeeded();
+        assert_eq!(result(&world, "unfinished-update").await["result"], "ok");
+    }
 }
 
 #[tokio::test(start_paused = true)]
