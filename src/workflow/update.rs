@@ -111,7 +111,7 @@ pub(crate) async fn run_without_output(
     let begun = attempt(context, options, first.updating || !found.intent.is_empty());
     let planned = RefCell::new(
         Pass::new(found, first, |id| options.limits.was_down(first, id))
-            .forced(options.force && first.is_updating_to(desired)),
+            .forced(is_forced(options, first, &pass)),
     );
     let mut drive = Drive {
         context,
@@ -236,7 +236,7 @@ pub(crate) async fn check(
     }
     let (found, templates) = Box::pin(changes(context, options, seen, &pass, &old_disks)).await?;
     let found = Pass::new(found, seen, |id| options.limits.was_down(seen, id))
-        .forced(options.force && seen.is_updating_to(desired));
+        .forced(is_forced(options, seen, &pass));
     let drive = Drive {
         context,
         name: &options.name,
@@ -329,10 +329,8 @@ async fn run_passes(
             ..fresh
         };
         let was_down = |id| steps.is_empty() && options.limits.was_down(first, id);
-        planned.replace(
-            Pass::new(changes, &seen, was_down)
-                .forced(options.force && first.is_updating_to(desired)),
-        );
+        planned
+            .replace(Pass::new(changes, &seen, was_down).forced(is_forced(options, first, &pass)));
         let result = Box::pin(guard.run_tracked(drive, lease, &track)).await?;
         steps.extend(result.steps);
         if pass == *desired {
@@ -352,6 +350,12 @@ async fn run_passes(
         let transition = preflight::transition(options, &result.seen, &pass);
         Box::pin(guard.check(&result.seen, &transition)).await?;
     }
+}
+
+/// `--force` has other reasons too, so it shortens only a trial that an earlier run has begun.
+fn is_forced(options: &UpdateOptions, first: &Observed, pass: &Ensemble) -> bool {
+    let stage = first.ensemble().map(|it| it.security.stage());
+    options.force && first.is_updating_to(pass) && stage == Some(pass.security.stage())
 }
 
 /// Decides the next step of a pass. The disks stay until the TLS mode has reached its goal.

@@ -81,7 +81,7 @@ impl Pass {
         Self { changes, canaries }
     }
 
-    /// Only an update that is continued may be forced, because `--force` has other reasons too.
+    /// Shortens the trial of the first server, and ignores its drop-outs.
     pub(crate) fn forced(mut self, is_forced: bool) -> Self {
         self.canaries.is_forced = is_forced;
         self

@@ -10,6 +10,7 @@ use crate::check::overload::result;
 use crate::effective_settings::store_setting;
 use crate::fake::World;
 use crate::security::created;
+use crate::security::created_unprotected;
 
 const UPDATE: &str = "update zk --config snapCount=5000 --yes";
 
@@ -114,6 +115,19 @@ async fn force_does_not_shorten_the_trial_of_other_settings() {
         assert!(stopped.stderr.contains("stays in sync"), "{stopped}");
         assert_eq!(updated(&world), 1);
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn force_does_not_shorten_the_trial_of_a_later_tls_stage() {
+    let world = created_unprotected("--config syncLimit=5").await;
+    report(&world, 9, 1);
+    for flags in ["--tls", "--force"] {
+        let stopped = world
+            .zk(&format!("update zk {flags} --yes --timeout 1m"))
+            .await;
+        assert!(stopped.stderr.contains("stays in sync"), "{stopped}");
+    }
+    assert_eq!(updated(&world), 3);
 }
 
 #[tokio::test(start_paused = true)]
