@@ -51,7 +51,8 @@ pub(crate) fn a_follower_that_accepted_a_later_epoch(zk: &Ensemble<'_>) {
 #[live_test(tier = full, area = status, minutes = 2)]
 fn a_later_epoch_and_a_session_that_is_too_large_to_close() {
     let namespace = Namespace::new("joining");
-    let zk = namespace.create("zk", &[]);
+    // This is ZooKeeper's own extra size. With ours, the servers could read the transaction.
+    let zk = namespace.create("zk", &["--config=jute.maxbuffer.extrasize=1048575"]);
     let written = zk.write(20);
     a_follower_that_accepted_a_later_epoch(&zk);
     let mut client = testbed::inside("/usr/bin/python3");
