@@ -20,7 +20,6 @@ pub(crate) mod rule;
 pub(crate) mod rule_outcomes;
 pub(crate) mod running;
 pub(crate) mod sizing;
-pub(crate) mod spreading;
 pub(crate) mod verdict;
 
 use crate::ensemble::Observed;

@@ -2,13 +2,11 @@
 //! requests are filled in here, according to a [`Depth`].
 
 use std::slice;
-use std::time::Duration;
 
 use futures::StreamExt as _;
 use futures::future::OptionFuture;
 use futures::join;
 use tokio::sync::oneshot;
-use tokio::time::Instant;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
@@ -16,8 +14,8 @@ use crate::cluster::observe::backup_schedule::runs_of;
 use crate::cluster::observe::identity_secret::FetchedIdentity;
 use crate::cluster::observe::identity_secret::UneditedIdentities;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::room::NodeLabels;
-use crate::cluster::observe::room::zones;
+use crate::cluster::observe::placement::NodeLabels;
+use crate::cluster::observe::placement::zones;
 use crate::cluster::observe::security_state::PrefetchedTls;
 use crate::cluster::observe::user_logins::Logins;
 use crate::cluster::server::probe_options::Depth as ProbeDepth;
@@ -31,29 +29,13 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
-use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::error::Error;
-use crate::health::assess;
 use crate::health::checks::disk_forecast;
-use crate::health::failure_domains::Domain;
-use crate::health::failure_domains::has_majority_without;
-use crate::health::spreading;
-use crate::health::verdict::Verdict;
+use crate::health::failure_domains::crowded_nodes;
 
 /// The maximum number of ensembles whose certificates are observed concurrently.
 const CONCURRENCY: usize = 16;
-
-/// How long a search for room is reused while no server moves.
-const SEARCH_LIFETIME: Duration = Duration::from_secs(60);
-
-/// A search for room, which is too costly for every refresh of a watch.
-pub(crate) struct RoomSearch {
-    time: Instant,
-    /// The node of each server.
-    placement: Vec<Option<String>>,
-    room: Option<Result<Room, String>>,
-}
 
 /// The amount of detail in an observation. Each depth includes the ones before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -104,7 +86,7 @@ pub(crate) async fn observe(
     name: &EnsembleName,
     depth: Depth,
 ) -> Result<Observed, Error> {
-    refresh(context, name, depth, &mut None).await
+    observe_named(context, name, depth, None).await
 }
 
 /// Like [`observe`], but first sends the basic observation, so that other work can begin.
@@ -114,24 +96,13 @@ pub(crate) async fn observe_and_share(
     depth: Depth,
     basic: oneshot::Sender<Observed>,
 ) -> Result<Observed, Error> {
-    observe_named(context, name, depth, &mut None, Some(basic)).await
-}
-
-/// Like [`observe`], but reuses a recent search for room.
-pub(crate) async fn refresh(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    depth: Depth,
-    search: &mut Option<RoomSearch>,
-) -> Result<Observed, Error> {
-    observe_named(context, name, depth, search, None).await
+    observe_named(context, name, depth, Some(basic)).await
 }
 
 async fn observe_named(
     context: &Context<'_>,
     name: &EnsembleName,
     depth: Depth,
-    search: &mut Option<RoomSearch>,
     basic: Option<oneshot::Sender<Observed>>,
 ) -> Result<Observed, Error> {
     let cluster = context.cluster;
@@ -177,9 +148,6 @@ async fn observe_named(
     if let Ok(nodes) = &nodes {
         seen.zones = Fact::Known(zones(&seen, nodes));
     }
-    if let Some(room) = Box::pin(room_to_spread(context, &seen, nodes, search)).await {
-        seen.room = Some(room);
-    }
     Ok(seen)
 }
 
@@ -212,45 +180,6 @@ async fn servers_and_nodes(
         let nodes = (seen.nodes() == names).then_some(nodes);
         (seen, tls, nodes)
     }))
-}
-
-/// Looks for room only if servers should move, and if no other finding could block that.
-async fn room_to_spread(
-    context: &Context<'_>,
-    seen: &Observed,
-    nodes: Result<NodeLabels, String>,
-    search: &mut Option<RoomSearch>,
-) -> Option<Result<Room, String>> {
-    let ensemble = seen
-        .ensemble()
-        .filter(|_| spreading::can_move_servers(seen))?;
-    let zones = Domain::Zone.servers(seen);
-    let shares_node = Domain::Node.servers(seen).values().any(|it| 1 < it.len());
-    let needs_zone = zones.values().any(|it| !has_majority_without(seen, it));
-    if !(shares_node || needs_zone) || assess(seen).summary.verdict != Verdict::Healthy {
-        return None;
-    }
-    let members = seen.members.values();
-    let placement: Vec<_> = members.map(|it| it.node().map(str::to_owned)).collect();
-    if let Some(last) = search
-        && last.placement == placement
-        && last.time.elapsed() < SEARCH_LIFETIME
-    {
-        return last.room.clone();
-    }
-    // With fewer than three zones, one of them always has half of the voters.
-    let zones: Vec<&str> = zones.into_keys().collect();
-    let room = if !shares_node && zones.len() < 3 && context.cluster.has_only_zones(&zones).await {
-        None
-    } else {
-        Some(async { context.cluster.room(seen, ensemble, nodes?).await }.await)
-    };
-    *search = Some(RoomSearch {
-        time: Instant::now(),
-        placement,
-        room: room.clone(),
-    });
-    room
 }
 
 /// Observes the ensembles of any origin in a scope, sorted by namespace and name.
@@ -379,6 +308,9 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         }
         if has_advice {
             Box::pin(cluster.add_node_candidates(seen)).await;
+        }
+        if has_advice && depth >= Depth::Diagnostics && !crowded_nodes(seen).is_empty() {
+            seen.bound_disks = Some(Box::pin(cluster.bound_disks(seen)).await);
         }
         let mut causes = seen.members.values().filter_map(|it| it.root_cause(seen));
         if has_advice && causes.any(|it| it == RootCause::FullDisk)

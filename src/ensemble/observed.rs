@@ -25,7 +25,6 @@ pub(crate) mod node_candidates;
 mod pod;
 pub(crate) mod probe;
 pub(crate) mod quorum;
-pub(crate) mod room;
 pub(crate) mod security_state;
 pub(crate) mod server_metrics;
 pub(crate) mod server_stage;
@@ -90,7 +89,6 @@ pub(crate) use crate::ensemble::observed::pod::Pod;
 pub(crate) use crate::ensemble::observed::probe::Monitor;
 pub(crate) use crate::ensemble::observed::probe::Probe;
 pub(crate) use crate::ensemble::observed::probe::ProbeResponse;
-use crate::ensemble::observed::room::Room;
 use crate::ensemble::observed::security_state::SecurityState;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
 pub(crate) use crate::ensemble::observed::service_routing::Route;
@@ -203,9 +201,9 @@ pub struct Observed {
     pub(crate) policy_restricts_clients: bool,
     /// The names of the pods whose server requests no CPU.
     pub(crate) pods_without_cpu: BTreeSet<String>,
-    /// The room for moving servers, or the reason why it is unknown. Observed only if the servers of
-    /// a healthy ensemble share a node, or a zone that the quorum needs.
-    pub(crate) room: Option<Result<Room, String>>,
+    /// The servers whose disks none of the other suitable nodes can mount, or the reason why that is
+    /// unknown. Only `check` has this, and only if the quorum needs a node with several servers.
+    pub(crate) bound_disks: Option<Result<Vec<ServerId>, String>>,
     /// The helper pod of a restore, with the disk that it mounts. Only reports have this.
     pub(crate) restore_helper: Option<Box<(ServerId, Pod, Option<Claim>)>>,
     /// The nodes that each unschedulable server could use.
@@ -427,7 +425,7 @@ impl Observed {
             restore_quota: None,
             policy_restricts_clients: false,
             pods_without_cpu: BTreeSet::new(),
-            room: None,
+            bound_disks: None,
             restore_helper: None,
             node_candidates: BTreeMap::new(),
             data: BTreeMap::new(),

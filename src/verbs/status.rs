@@ -13,9 +13,8 @@ use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::observation_for_reports::Depth;
-use crate::engine::observation_for_reports::RoomSearch;
+use crate::engine::observation_for_reports::observe;
 use crate::engine::observation_for_reports::observe_all;
-use crate::engine::observation_for_reports::refresh;
 use crate::engine::server_log::down_server_warnings;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -143,12 +142,11 @@ pub(crate) async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit,
         wait(context, name, goal, ProbeOptions::default(), args.timeout).await?;
     }
     if !args.watch {
-        return show(context, &args, &mut None).await;
+        return show(context, &args).await;
     }
     let watch = async {
-        let mut search = None;
         // A failure of the first refresh is fatal. Later ones may be transient.
-        show(context, &args, &mut search).await?;
+        show(context, &args).await?;
         loop {
             tokio::time::sleep(WATCH_INTERVAL).await;
             match context.ui.stdout_is_terminal() {
@@ -156,7 +154,7 @@ pub(crate) async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit,
                 false if args.output.is_human_readable() => context.ui.data("\n")?,
                 false => {}
             }
-            match show(context, &args, &mut search).await {
+            match show(context, &args).await {
                 Err(error) if error.kind == Kind::BrokenPipe => return Err(error),
                 Err(error) => context.ui.error(&error, &error.hints),
                 Ok(_) => {}
@@ -169,14 +167,10 @@ pub(crate) async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit,
     }
 }
 
-async fn show(
-    context: &Context<'_>,
-    args: &StatusArgs,
-    search: &mut Option<RoomSearch>,
-) -> Result<Exit, Error> {
+async fn show(context: &Context<'_>, args: &StatusArgs) -> Result<Exit, Error> {
     let depth = depth(&args.output);
     let (text, judged) = match &args.name {
-        Some(name) => render_one(context, args, name, depth, search).await?,
+        Some(name) => render_one(context, args, name, depth).await?,
         None => render_all(context, args, depth).await?,
     };
     context.print_api_warnings();
@@ -193,9 +187,8 @@ async fn render_one(
     args: &StatusArgs,
     name: &EnsembleName,
     depth: Depth,
-    search: &mut Option<RoomSearch>,
 ) -> Result<(String, Vec<Health>), Error> {
-    let seen = refresh(context, name, depth, search).await?;
+    let seen = observe(context, name, depth).await?;
     warn_of_unread_schedule(context, &seen);
     let (view, health) = assess_status(&seen);
     let view = if args.no_logs || !args.output.is_human_readable() || !view.needs_log() {

@@ -1,4 +1,4 @@
-//! The command that `status` prints spreads servers that share a node.
+//! The commands that the manual names for `co-located` spread servers that share a node.
 
 use std::collections::BTreeSet;
 
@@ -6,57 +6,26 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::harness::namespace::Namespace;
-use crate::harness::namespace::PATIENT;
-use crate::harness::subprocess::await_some;
 use crate::harness::subprocess::await_until;
-use crate::harness::subprocess::run;
-use crate::harness::testbed;
 
 #[live_test(tier = gate, area = status, minutes = 2)]
 fn node_local_volumes() {
-    spread(&["--storage-class=local"], &["n3"], &["replace"]);
+    spread("--storage-class=local", "replace", "warning");
 }
 
 #[live_test(tier = gate, area = status, minutes = 2)]
 fn network_volumes() {
-    spread(&["--storage-class=standard"], &["n3"], &["restart"]);
+    spread("--storage-class=standard", "restart", "ok");
 }
 
-#[live_test(tier = full, area = status, minutes = 4)]
-fn node_local_volumes_without_anti_affinity() {
-    spread(
-        &["--storage-class=local", "--anti-affinity=none"],
-        &["n2", "n3"],
-        &["update", "replace"],
-    );
-}
-
-#[live_test(tier = full, area = status, minutes = 3)]
-fn network_volumes_without_anti_affinity() {
-    spread(&["--anti-affinity=none"], &["n2", "n3"], &["update"]);
-}
-
-/// Creates an ensemble while some nodes are closed to it, opens them, and types the printed command.
-fn spread(flags: &[&str], closed: &[&str], verbs: &[&str]) {
+/// Creates an ensemble while a node is closed to it, opens the node, and moves a server with `verb`.
+fn spread(class: &str, verb: &str, bound_disks: &str) {
     let namespace = Namespace::new("spreading");
-    for node in closed {
-        namespace.apply(&repelling_pod(node));
-    }
-    let zk = namespace.create("zk", flags);
+    namespace.apply(&repelling_pod("n3"));
+    let zk = namespace.create("zk", &[class]);
     let written = zk.write(20);
-    namespace
-        .kubectl(&[&["delete", "pod"], closed].concat())
-        .ok();
-    let (status, fix) = await_some("status has a command", || {
-        let status = zk.status();
-        let finding = status["findings"]
-            .as_array()?
-            .iter()
-            .find(|it| it["id"] == "co-located")?;
-        let fix = finding["fix"].as_str()?.to_owned();
-        Some((status, fix))
-    });
-    println!("{}\n{fix}", status["summary"]);
+    namespace.kubectl(&["delete", "pod", "n3"]).ok();
+    let status = zk.status();
     assert!(
         status["summary"]
             .as_str()
@@ -68,14 +37,19 @@ fn spread(flags: &[&str], closed: &[&str], verbs: &[&str]) {
         (&status["verdict"], &status["survives"]),
         (&json!("healthy"), &json!(1))
     );
-    let used: BTreeSet<&str> = fix
-        .split(" && ")
-        .filter_map(|it| it.split(' ').nth(2))
-        .collect();
-    assert_eq!(used, verbs.iter().copied().collect(), "{fix}");
-    for command in fix.split(" && ") {
-        run(testbed::shell(&format!("{command} --yes {PATIENT}")), None).ok();
-    }
+    let result = |report: &Value, list: &str, id: &str| {
+        let mut all = report[list].as_array().unwrap().iter();
+        all.find(|it| it["id"] == id).unwrap().clone()
+    };
+    let check = namespace.zk(&["check", "zk", "-o", "json"]).ok();
+    let check: Value = serde_json::from_str(&check).unwrap();
+    assert_eq!(
+        result(&check, "checks", "disks-on-one-node")["result"],
+        bound_disks,
+        "{check}"
+    );
+    let id = result(&status, "findings", "co-located")["servers"][0].to_string();
+    namespace.zk(&[verb, "zk", "--id", &id, "--yes"]).ok();
     let nodes: BTreeSet<String> = (1..=3)
         .map(|id| namespace.field("pod", &zk.pod(id), ".spec.nodeName"))
         .collect();

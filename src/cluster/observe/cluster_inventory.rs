@@ -25,7 +25,7 @@ use crate::plan::create::scheduling::Taint;
 
 /// The annotation that marks the default storage class (Kubernetes: "Change the default
 /// StorageClass").
-pub(super) const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
+const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
 impl Cluster {
     /// Returns the namespace's ensembles that have pods, without probing servers. Takes one
@@ -106,7 +106,7 @@ impl Cluster {
     }
 }
 
-pub(super) fn node(node: v1::Node) -> Node {
+fn node(node: v1::Node) -> Node {
     let spec = node.spec.unwrap_or_default();
     let taint = |taint: v1::Taint| Taint {
         key: taint.key,

@@ -5,6 +5,9 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde::Serialize;
 
+/// Kubernetes' well-known zone label for nodes.
+pub(crate) const ZONE: &str = "topology.kubernetes.io/zone";
+
 /// The user of the official image.
 pub(crate) const DEFAULT_USER: i64 = 1000;
 
@@ -78,10 +81,7 @@ impl Default for Placement {
 }
 
 fn default_topology_keys() -> Vec<String> {
-    vec![
-        "kubernetes.io/hostname".to_owned(),
-        "topology.kubernetes.io/zone".to_owned(),
-    ]
+    vec!["kubernetes.io/hostname".to_owned(), ZONE.to_owned()]
 }
 
 #[expect(clippy::unnecessary_wraps, reason = "serde wants the field's type")]

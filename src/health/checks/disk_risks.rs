@@ -5,7 +5,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::suggestion::command;
-use crate::health::failure_domains::Domain;
+use crate::health::failure_domains::crowded_nodes;
 use crate::health::failure_domains::has_majority_without;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -13,7 +13,6 @@ use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
-use crate::health::spreading;
 
 pub(super) const DISKS_ON_ONE_NODE: Rule = Rule {
     id: "disks-on-one-node",
@@ -24,43 +23,27 @@ pub(super) const DISKS_ON_ONE_NODE: Rule = Rule {
 };
 
 pub(super) const NODE_PRECONDITIONS: Preconditions = Preconditions {
-    applies: |_, seen| crowds(seen).next().is_some(),
-    unknown_reason: |_, seen| match &seen.room {
-        Some(room) => room.as_ref().err().cloned(),
-        None => {
-            Some("the nodes are compared only for a healthy ensemble of three or more".to_owned())
-        }
+    applies: |_, seen| !crowded_nodes(seen).is_empty(),
+    unknown_reason: |_, seen| match &seen.bound_disks {
+        Some(bound) => bound.as_ref().err().cloned(),
+        None => Some(
+            "the nodes are compared only for a managed ensemble in the current namespace"
+                .to_owned(),
+        ),
     },
 };
 
-/// Returns the nodes that run several servers, without which the others are no majority.
-fn crowds(seen: &Observed) -> impl Iterator<Item = (&str, Vec<ServerId>)> {
-    let nodes = Domain::Node.servers(seen).into_iter();
-    nodes.filter(|(_, ids)| 1 < ids.len() && !has_majority_without(seen, ids))
-}
-
 fn disks_on_one_node(seen: &Observed) -> Vec<Case> {
-    let case = |(node, crowd): (&str, Vec<ServerId>)| {
-        let room = seen.room.as_ref()?.as_ref().ok()?;
-        let others = room
-            .iter()
-            .filter(|(name, it)| *name != node && it.is_compared)
-            .collect::<Vec<_>>();
-        let mut bound = crowd.clone();
-        bound.retain(|id| {
-            !others.is_empty()
-                && others
-                    .iter()
-                    .all(|(_, it)| it.unreachable_disks.contains(id))
-        });
+    let case = |(node, mut ids): (&str, Vec<ServerId>)| {
+        let bound = seen.bound_disks.as_ref()?.as_ref().ok()?;
+        ids.retain(|id| bound.contains(id));
         let what = format!(
             "the disks of {} are bound to node {node}: its loss would end the quorum, and could lose acknowledged writes",
-            servers(bound.iter().copied())
+            servers(ids.iter().copied())
         );
-        let case = spreading::with_advice(Case::new(what).about(crowd), Domain::Node, seen);
-        (!has_majority_without(seen, &bound)).then_some(case)
+        (!has_majority_without(seen, &ids)).then(|| Case::new(what).about(ids))
     };
-    crowds(seen).filter_map(case).collect()
+    crowded_nodes(seen).into_iter().filter_map(case).collect()
 }
 
 pub(super) const RESTORED_DISK: Rule = Rule {
@@ -95,7 +78,6 @@ mod tests {
     use super::*;
     use crate::ensemble::observed::Claim;
     use crate::ensemble::observed::fixture;
-    use crate::ensemble::observed::room::NodeRoom;
     use crate::health::checks::tests::finding_lines;
 
     #[test]
@@ -104,22 +86,13 @@ mod tests {
         for member in seen.members.values_mut() {
             member.pod.as_mut().unwrap().node = Some("n1".to_owned());
         }
-        for (bound, pods, is_reported) in
-            [(&[1, 2][..], 1, true), (&[1], 1, false), (&[1, 2], 0, true)]
-        {
-            let unreachable_disks = bound.iter().copied().map(ServerId::any).collect();
-            let other = NodeRoom {
-                pods,
-                is_compared: true,
-                unreachable_disks,
-                ..NodeRoom::default()
-            };
-            seen.room = Some(Ok([("n2".to_owned(), other)].into()));
+        for (bound, is_reported) in [(&[1, 2][..], true), (&[1], false), (&[], false)] {
+            seen.bound_disks = Some(Ok(bound.iter().copied().map(ServerId::any).collect()));
             let said = finding_lines(&DISKS_ON_ONE_NODE, &seen).concat();
+            assert_eq!(said.is_empty(), !is_reported, "{said}");
             assert_eq!(
                 said.starts_with("disks-on-one-node: the disks of servers 1 and 2"),
-                is_reported,
-                "{said}"
+                is_reported
             );
         }
     }

@@ -20,7 +20,6 @@ use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
-use crate::health::spreading;
 
 pub(super) const UNSEALED: Rule = Rule {
     id: "unsealed",
@@ -223,7 +222,7 @@ fn co_located(seen: &Observed) -> Vec<Case> {
                 "servers {} are on the same node {node}: they would fail together{lost}",
                 join(ids.iter().copied())
             );
-            spreading::with_advice(Case::new(what).about(ids), Domain::Node, seen)
+            Case::new(what).about(ids)
         })
         .collect()
 }

@@ -19,7 +19,6 @@ use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
-use crate::health::spreading;
 
 pub(crate) const ONE_ZONE: Rule = Rule {
     id: "one-zone",
@@ -35,7 +34,7 @@ fn one_zone(seen: &Observed) -> Vec<Case> {
     let case = |(zone, ids): (&str, Vec<ServerId>)| {
         let existing = servers(ids.iter().copied());
         let what = format!("the loss of zone {zone}, with {existing}, would cost the quorum");
-        spreading::with_advice(Case::new(what).about(ids), Domain::Zone, seen)
+        Case::new(what).about(ids)
     };
     zones.into_iter().map(case).collect()
 }

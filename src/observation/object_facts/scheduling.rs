@@ -1,4 +1,4 @@
-//! Evaluates the fields of pods, volumes and StorageClasses that decide where a pod can run.
+//! Evaluates the fields of pods, nodes and volumes that decide where a pod can run.
 
 use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::Node;
@@ -9,16 +9,11 @@ use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::ResourceRequirements;
 use k8s_openapi::api::core::v1::Taint;
-use k8s_openapi::api::core::v1::TopologySelectorTerm;
-use k8s_openapi::api::storage::v1::StorageClass;
 
 use crate::ensemble::Quantity;
+use crate::ensemble::intent::placement::ZONE;
 use crate::ensemble::object_fields::label;
-use crate::ensemble::observed::room::ZONE;
 use crate::observation::object_facts::container_ports_and_failures::server;
-
-/// The provisioner of a class whose volumes an administrator creates.
-pub(crate) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 const RESOURCES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
 
@@ -31,17 +26,13 @@ pub(crate) fn requests_cpu(pod: &Pod) -> bool {
     })
 }
 
-/// Returns how many copies of `pod` fit on a node beside the pods that it runs.
-pub(crate) fn fitting_pods(pod: &PodSpec, node: &Node, running: &[Pod]) -> usize {
-    let fitting = RESOURCES.into_iter().filter_map(|resource| {
-        let total = millis(&node.status.as_ref()?.allocatable.as_ref()?.get(resource)?.0);
-        let specs = running.iter().filter_map(|it| it.spec.as_ref());
-        let used: i128 = specs.map(|it| pod_request(it, resource)).sum();
-        (total - used).checked_div(pod_request(pod, resource))
-    });
-    fitting
-        .min()
-        .map_or(usize::MAX, |it| usize::try_from(it).unwrap_or(0))
+/// Whether the pod's requests fit on the node when it is empty.
+fn fits(pod: &PodSpec, node: &Node) -> bool {
+    let allocatable = node.status.as_ref().and_then(|it| it.allocatable.as_ref());
+    RESOURCES.into_iter().all(|resource| {
+        let total = allocatable.and_then(|it| it.get(resource));
+        total.is_none_or(|it| pod_request(pod, resource) <= millis(&it.0))
+    })
 }
 
 /// Says why a node could not run the pod even if it were empty. It completes "the node …".
@@ -62,7 +53,7 @@ pub(crate) fn obstacle(pod: &PodSpec, node: &Node) -> Option<&'static str> {
     } else if !spec.taints.iter().flatten().all(|it| tolerates(pod, it)) {
         Some("has a taint that it does not tolerate")
     } else {
-        (fitting_pods(pod, node, &[]) == 0).then_some("is too small for its resource requests")
+        (!fits(pod, node)).then_some("is too small for its resource requests")
     }
 }
 
@@ -93,7 +84,7 @@ fn tolerates(pod: &PodSpec, taint: &Taint) -> bool {
 }
 
 /// Whether a node meets the pod's required node affinity.
-pub(crate) fn has_affinity(pod: &PodSpec, node: &Node) -> bool {
+fn has_affinity(pod: &PodSpec, node: &Node) -> bool {
     let affinity = pod
         .affinity
         .as_ref()
@@ -115,51 +106,6 @@ pub(crate) fn can_mount(volume: &PersistentVolume, node: &Node) -> bool {
     let zones = label(&volume.metadata, ZONE).zip(zone);
     required.is_none_or(|it| selects(it, node))
         && zones.is_none_or(|(all, zone)| all.split("__").any(|it| it == zone))
-}
-
-/// Returns how many new claims of a class would get a volume on a node. A class that binds
-/// immediately ignores the pod, so its volumes may be anywhere.
-pub(crate) fn new_disks(
-    class: &StorageClass,
-    available: &[PersistentVolume],
-    node: &Node,
-) -> usize {
-    let allows = |term: &TopologySelectorTerm| {
-        let mut all = term.match_label_expressions.iter().flatten();
-        all.all(|it| {
-            label(&node.metadata, &it.key)
-                .is_some_and(|value| it.values.iter().any(|it| it == value))
-        })
-    };
-    let terms = class.allowed_topologies.as_deref().unwrap_or_default();
-    if class.volume_binding_mode.as_deref() != Some("WaitForFirstConsumer") {
-        0
-    } else if class.provisioner != NO_PROVISIONER && (terms.is_empty() || terms.iter().any(allows))
-    {
-        usize::MAX
-    } else {
-        available.iter().filter(|it| can_mount(it, node)).count()
-    }
-}
-
-/// Whether a new claim of this class and size could bind a volume.
-pub(crate) fn is_available(
-    volume: &PersistentVolume,
-    class: &StorageClass,
-    size: &Quantity,
-) -> bool {
-    volume.spec.as_ref().is_some_and(|spec| {
-        let capacity = spec.capacity.as_ref().and_then(|it| it.get("storage"));
-        spec.claim_ref.is_none()
-            && spec.storage_class_name == class.metadata.name
-            && spec.volume_mode.as_deref() != Some("Block")
-            && spec
-                .access_modes
-                .iter()
-                .flatten()
-                .any(|it| it == "ReadWriteOnce")
-            && capacity.is_some_and(|it| size.millis() <= millis(&it.0))
-    })
 }
 
 /// Sidecars run beside the other containers, and other init containers before them.

@@ -126,7 +126,7 @@ pub(crate) fn storage_class_problem(
     })
 }
 
-pub(crate) fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
+fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
     let is = |wanted: &Option<String>, has: &str| wanted.as_ref().is_none_or(|it| it == has);
     is(&toleration.key, &taint.key)
         && is(&toleration.value, &taint.value)

@@ -24,7 +24,7 @@ The command needs no cluster. The Role is named after its verbs, and the binding
 A verb fails without a right that is *needed*, and its error prints the command that grants it. Without any other right, it shows less and names that right. The verbs also use these rights if you have them, although their Roles do not grant them:
 
 - `create --dry-run=server` and `check --pre` use `create` on `pods` and `persistentvolumeclaims`, and `list` on `limitranges`, `resourcequotas`, `storageclasses`, `persistentvolumes` and `nodes`.
-- `status` and `check` use `get nodes`, `list networkpolicies`, and [further cluster-wide rights](findings.md#co-located) for placement. During an incident, `status` also lists nodes and volumes.
+- `status` and `check` use `get nodes` and `list networkpolicies`. They also read nodes and volumes during an incident, and `check` does so for [disks on one node](findings.md#disks-on-one-node).
 - `delete pods` retries a failed pod at once, and `watch pods` shortens waits.
 - `get secrets` and `list secrets` check that the identity exists, normally from its metadata alone. `get secrets` also reads the certificate of a third-party ensemble that accepts only TLS.
 ";
