@@ -22,6 +22,7 @@ pub(crate) mod refusal;
 pub(crate) mod restore;
 pub(crate) mod rolling;
 pub(crate) mod run_state;
+pub(crate) mod scheduling;
 pub(crate) mod simulate;
 pub(crate) mod step;
 pub(crate) mod tls_migration;

@@ -5,7 +5,6 @@ pub(crate) mod container_ports_and_failures;
 pub(crate) mod controller_spec;
 pub(crate) mod externally_edited_fields;
 pub(crate) mod launch;
-pub(crate) mod scheduling;
 pub(crate) mod server_detection;
 pub(crate) mod stateful_set;
 

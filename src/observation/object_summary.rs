@@ -37,13 +37,13 @@ use crate::manifest::credential_secrets;
 use crate::manifest::peer_address_config_map;
 use crate::manifest::scheduled_backup_objects;
 use crate::observation::object_facts;
+use crate::observation::object_facts::container_ports_and_failures::requests_cpu;
 use crate::observation::object_facts::controller_spec::data_mount;
 use crate::observation::object_facts::controller_spec::set_spec;
 use crate::observation::object_facts::externally_edited_fields::editor;
 use crate::observation::object_facts::externally_edited_fields::external_fields;
 use crate::observation::object_facts::launch::launch;
 use crate::observation::object_facts::qualified_name;
-use crate::observation::object_facts::scheduling::requests_cpu;
 use crate::observation::object_facts::stateful_set::template_users;
 use crate::observation::object_facts::stateful_set::workload;
 

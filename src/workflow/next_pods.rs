@@ -15,7 +15,7 @@ use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::error::Error;
-use crate::observation::object_facts::scheduling;
+use crate::plan::scheduling;
 
 /// The pod that a serving server gets when it is stopped.
 pub(super) struct NextPod {

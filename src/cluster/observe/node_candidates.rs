@@ -17,8 +17,8 @@ use crate::ensemble::observed::node_candidates::NodeCandidates;
 use crate::ensemble::observed::node_candidates::NodeState;
 use crate::manifest::restore_pods_and_claims::swap_pod;
 use crate::observation::object_facts;
-use crate::observation::object_facts::scheduling;
 use crate::plan::quota_room;
+use crate::plan::scheduling;
 
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 

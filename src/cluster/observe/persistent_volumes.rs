@@ -32,10 +32,10 @@ use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
 use crate::manifest;
 use crate::manifest::predicted_pod_and_claim;
 use crate::observation::object_facts;
-use crate::observation::object_facts::scheduling::can_mount;
 use crate::plan::create::scheduling::node_problem;
 use crate::plan::durable_majority_checks::rescue_size;
 use crate::plan::quota_room;
+use crate::plan::scheduling::can_mount;
 
 /// The timeout for a lookup that the command can do without.
 const DEADLINE: Duration = Duration::from_secs(10);

@@ -24,7 +24,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::placement::ZONE;
-use crate::observation::object_facts::scheduling;
+use crate::plan::scheduling;
 
 /// The labels of the servers' nodes, by node name.
 pub(crate) type NodeLabels = BTreeMap<String, Labels>;

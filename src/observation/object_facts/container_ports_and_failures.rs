@@ -4,6 +4,7 @@
 use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::ContainerState;
 use k8s_openapi::api::core::v1::ContainerStatus;
+use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::PodStatus;
 use k8s_openapi::api::core::v1::Volume;
@@ -15,6 +16,7 @@ use crate::ensemble::security::KNOWN_CLIENT_PORTS;
 use crate::ensemble::security::KNOWN_TLS_PORTS;
 use crate::ensemble::security::QUORUM_PORTS;
 use crate::observation::object_facts::server_detection;
+use crate::plan::scheduling::request;
 
 /// The prefix of the server container's name in the convention. The id follows it.
 pub(crate) const CONTAINER: &str = "zookeeper-server-";
@@ -23,6 +25,15 @@ pub(crate) const CONTAINER: &str = "zookeeper-server-";
 pub(super) fn limit(container: &Container, resource: &str) -> Option<Quantity> {
     let limits = container.resources.as_ref()?.limits.as_ref()?;
     limits.get(resource)?.0.parse().ok()
+}
+
+/// Whether the server's container or its whole pod requests CPU. The API server has already
+/// copied a limit or a default into the request.
+pub(crate) fn requests_cpu(pod: &Pod) -> bool {
+    pod.spec.as_ref().is_some_and(|spec| {
+        let own = server(spec).and_then(|it| it.resources.as_ref());
+        0 < request(own, "cpu") || 0 < request(spec.resources.as_ref(), "cpu")
+    })
 }
 
 /// The waiting reasons that are part of a normal startup.

@@ -13,18 +13,8 @@ use k8s_openapi::api::core::v1::Taint;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::placement::ZONE;
 use crate::ensemble::object_fields::label;
-use crate::observation::object_facts::container_ports_and_failures::server;
 
 const RESOURCES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
-
-/// Whether the server's container or its whole pod requests CPU. The API server has already
-/// copied a limit or a default into the request.
-pub(crate) fn requests_cpu(pod: &Pod) -> bool {
-    pod.spec.as_ref().is_some_and(|spec| {
-        let own = server(spec).and_then(|it| it.resources.as_ref());
-        0 < request(own, "cpu") || 0 < request(spec.resources.as_ref(), "cpu")
-    })
-}
 
 /// Whether the pod's requests fit on the node when it is empty.
 fn fits(pod: &PodSpec, node: &Node) -> bool {
@@ -122,7 +112,7 @@ fn pod_request(pod: &PodSpec, resource: &str) -> i128 {
         .max(request(pod.resources.as_ref(), resource))
 }
 
-fn request(resources: Option<&ResourceRequirements>, resource: &str) -> i128 {
+pub(crate) fn request(resources: Option<&ResourceRequirements>, resource: &str) -> i128 {
     let quantity = resources.and_then(|it| it.requests.as_ref()?.get(resource));
     quantity.map_or(0, |it| millis(&it.0))
 }
