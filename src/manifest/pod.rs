@@ -313,14 +313,19 @@ pub(super) fn non_empty(map: BTreeMap<String, String>) -> Option<BTreeMap<String
     Some(map).filter(|map| !map.is_empty())
 }
 
-/// Returns the labels of server 1's pod, including those of `--pod-template`.
-pub(crate) fn ensemble_pod_labels(ensemble: &Ensemble) -> labels::Labels {
+/// Returns the template of server 1's pod, for questions that do not depend on its configuration.
+pub(crate) fn first_template(ensemble: &Ensemble) -> PodTemplateSpec {
     let params = ServerParams {
         id: ServerId::any(1),
         founders: &[],
         config: "",
     };
     template(ensemble, &params)
+}
+
+/// Returns the labels of server 1's pod, including those of `--pod-template`.
+pub(crate) fn ensemble_pod_labels(ensemble: &Ensemble) -> labels::Labels {
+    first_template(ensemble)
         .metadata
         .and_then(|it| it.labels)
         .unwrap_or_default()

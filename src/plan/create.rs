@@ -2,5 +2,4 @@
 
 pub(crate) mod await_quorum;
 pub(crate) mod cpu_request;
-pub(crate) mod scheduling;
 pub(crate) mod start_resume_or_refuse;

@@ -1,4 +1,7 @@
-//! Evaluates the fields of pods, nodes and volumes that decide where a pod can run.
+//! Predicts whether servers can be scheduled, from the nodes' labels, taints and size, and whether
+//! their volumes can be provisioned. It ignores the nodes' other workloads.
+
+use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::Node;
@@ -10,11 +13,76 @@ use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::ResourceRequirements;
 use k8s_openapi::api::core::v1::Taint;
 
+use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::placement::ZONE;
 use crate::ensemble::object_fields::label;
+use crate::ensemble::settings::servers::STORAGE_CLASS;
+use crate::manifest;
 
 const RESOURCES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
+
+/// Returns the nodes that could run a server if they were empty.
+fn suitable<'a>(ensemble: &Ensemble, nodes: &'a [Node]) -> Vec<&'a Node> {
+    let pod = manifest::pod::first_template(ensemble)
+        .spec
+        .unwrap_or_default();
+    nodes
+        .iter()
+        .filter(|it| obstacle(&pod, it).is_none())
+        .collect()
+}
+
+/// Counts the suitable nodes, or their topology domains if no two servers may share one.
+pub(crate) fn places(ensemble: &Ensemble, nodes: &[Node]) -> usize {
+    let nodes = suitable(ensemble, nodes);
+    ensemble
+        .placement
+        .required_topology_key()
+        .map_or(nodes.len(), |key| {
+            let domains = nodes.iter().filter_map(|it| label(&it.metadata, key));
+            domains.collect::<BTreeSet<_>>().len()
+        })
+}
+
+/// Explains why a server would be unschedulable on `nodes`, if any would.
+pub(crate) fn node_problem(ensemble: &Ensemble, nodes: &[Node]) -> Option<String> {
+    let suitable = suitable(ensemble, nodes);
+    if suitable.is_empty() {
+        return Some(
+            "no node can run a server: each is cordoned, too small, lacks a label, or has a taint \
+             that is not tolerated"
+                .to_owned(),
+        );
+    }
+    // Anti-affinity does not constrain nodes that lack the topology label.
+    let key = ensemble.placement.required_topology_key()?;
+    let are_labelled = suitable.iter().all(|it| label(&it.metadata, key).is_some());
+    let (places, servers) = (places(ensemble, nodes), ensemble.roles().len());
+    (are_labelled && places < servers).then(|| {
+        format!("{servers} servers must be kept apart, and there are only {places} places for them")
+    })
+}
+
+/// Explains why no StorageClass would provision the volumes, if none would. `classes` holds
+/// `(name, is_default)` pairs.
+pub(crate) fn storage_class_problem(
+    wanted: Option<&str>,
+    classes: &[(String, bool)],
+) -> Option<String> {
+    let is_meant =
+        |(name, is_default): &(String, bool)| wanted.map_or(*is_default, |it| it == name);
+    (!classes.iter().any(is_meant)).then(|| match wanted {
+        Some(class) => format!(
+            "there is no StorageClass {class}: the servers wait until there are volumes of that \
+             class"
+        ),
+        None => format!(
+            "the cluster has no default StorageClass: name one with {STORAGE_CLASS}, or the \
+             servers wait for volumes"
+        ),
+    })
+}
 
 /// Whether the pod's requests fit on the node when it is empty.
 fn fits(pod: &PodSpec, node: &Node) -> bool {
@@ -69,7 +137,9 @@ fn tolerates(pod: &PodSpec, taint: &Taint) -> bool {
         || pod.tolerations.iter().flatten().any(|it| {
             covers(it.key.as_deref(), &taint.key)
                 && covers(it.effect.as_deref(), &taint.effect)
-                && (it.operator.as_deref() == Some("Exists") || it.value == taint.value)
+                && (it.operator.as_deref() == Some("Exists")
+                    || it.value.as_deref().unwrap_or_default()
+                        == taint.value.as_deref().unwrap_or_default())
         })
 }
 
@@ -157,5 +227,51 @@ fn holds(requirement: &NodeSelectorRequirement, value: Option<&String>) -> bool 
         ("Gt", Some((value, bound))) => bound < value,
         ("Lt", Some((value, bound))) => value < bound,
         _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::intent::placement::Toleration;
+    use serde_json::Value;
+    use serde_json::json;
+
+    /// Returns whether the node fits a server after `change` is applied to the ensemble.
+    fn takes(node: &Value, change: impl FnOnce(&mut Ensemble)) -> bool {
+        let mut ensemble = Ensemble::new("zk".parse().unwrap());
+        change(&mut ensemble);
+        node_problem(&ensemble, &[serde_json::from_value(node.clone()).unwrap()]).is_none()
+    }
+
+    #[test]
+    fn by_size_and_labels() {
+        let mut node = json!({"metadata": {"labels": {"disk": "ssd"}},
+            "status": {"allocatable": {"memory": "4000000Ki", "cpu": "1930m"}}});
+        let select = |value: &str| {
+            let selector = [("disk".to_owned(), value.to_owned())].into();
+            takes(&node, |it| it.placement.node_selector = selector)
+        };
+        assert!(takes(&node, |_| ()) && select("ssd") && !select("hdd"));
+        assert!(!takes(&node, |it| it.memory = "4Gi".parse().unwrap()));
+        let cpu = |cores: &str| takes(&node, |it| it.cpu = Some(cores.parse().unwrap()));
+        assert!(cpu("1900m") && !cpu("2"));
+        node["spec"] = json!({"unschedulable": true});
+        assert!(!takes(&node, |_| ()));
+    }
+
+    #[test]
+    fn by_taints() {
+        let tainted = |effect: &str| json!({"spec": {"taints": [{"key": "for", "value": "web", "effect": effect}]}});
+        let node = tainted("NoSchedule");
+        let tolerate = |key: Option<&str>, value: Option<&str>, effect: Option<&str>| {
+            let [key, value, effect] = [key, value, effect].map(|it| it.map(str::to_owned));
+            let toleration = Toleration { key, value, effect };
+            takes(&node, |it| it.placement.tolerations = vec![toleration])
+        };
+        assert!(!takes(&node, |_| ()) && takes(&tainted("PreferNoSchedule"), |_| ()));
+        assert!(tolerate(None, None, None) && tolerate(Some("for"), Some("web"), None));
+        assert!(!tolerate(Some("for"), Some("db"), None));
+        assert!(!tolerate(Some("for"), None, Some("NoExecute")));
     }
 }

@@ -11,7 +11,6 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::error::Error;
@@ -144,11 +143,10 @@ fn obstacles(
     volume: Option<&PersistentVolume>,
     nodes: &[Node],
 ) -> Option<String> {
-    let (spec, placement) = (pod.spec.as_ref()?, &desired.placement);
-    let key = placement
-        .topology_keys
-        .first()
-        .filter(|_| placement.anti_affinity == AntiAffinity::Required);
+    let (spec, key) = (
+        pod.spec.as_ref()?,
+        desired.placement.required_topology_key(),
+    );
     let domain = |node: &Node| label(&node.metadata, key?).map(str::to_owned);
     let others = seen
         .members

@@ -33,10 +33,10 @@ use crate::ensemble::suggestion::scale_command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
-use crate::plan::create::scheduling;
 use crate::plan::create::start_resume_or_refuse;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
+use crate::plan::scheduling;
 use crate::plan::simulate::Plan;
 use crate::plan::step::Step;
 use crate::ui::Format;
@@ -224,7 +224,7 @@ async fn check_nodes(
     desired: &Ensemble,
 ) -> Result<(), Error> {
     let ui = context.ui;
-    let problem = match context.cluster.nodes().await {
+    let problem = match context.cluster.all_nodes().await {
         Ok(nodes) if !nodes.is_empty() => scheduling::node_problem(desired, &nodes),
         // No Role can grant the right, so it is named only if each server needs a node of its own.
         Err(fault) if desired.placement.anti_affinity == AntiAffinity::Required => {

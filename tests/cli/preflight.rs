@@ -102,6 +102,32 @@ async fn a_check_without_permission_is_unknown() {
     );
 }
 
+#[tokio::test(start_paused = true)]
+async fn the_pod_template_decides_which_nodes_count() {
+    let term = json!({"matchExpressions": [{"key": "pool", "operator": "Exists"}]});
+    let affinity = json!({"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}});
+    let sidecar = json!({"name": "agent", "image": "localhost/agent", "resources": {"requests": {"memory": "4Gi"}}});
+    for spec in [
+        json!({"affinity": affinity}),
+        json!({"containers": [sidecar]}),
+    ] {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, json!({"spec": spec}).to_string()).unwrap();
+        let (world, path) = (world(3), file.path().display());
+        let said = world
+            .zk(&format!("check zk --pre --pod-template {path}"))
+            .await;
+        assert!(said.stdout.contains("no node can run a server"), "{said}");
+        let said = world
+            .zk(&format!("create zk --dry-run=server --pod-template {path}"))
+            .await;
+        assert!(
+            said.failed().stderr.contains("no node can run a server"),
+            "{said}"
+        );
+    }
+}
+
 /// A quota or a Pod Security Standard, and a quota that the ensemble itself uses up.
 #[tokio::test(start_paused = true)]
 async fn an_admission_refusal_is_critical() {

@@ -1,4 +1,4 @@
-//! Cheap listings of a cluster's ensembles, namespaces, storage classes, volumes and nodes.
+//! Cheap listings of a cluster's ensembles, namespaces, storage classes and volumes.
 
 use std::collections::BTreeMap;
 
@@ -15,13 +15,10 @@ use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists::CHUNK;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::lists::list;
 use crate::ensemble::Observed;
 use crate::observation::assemble::assemble_ensemble;
 use crate::observation::assemble::ensemble_names;
 use crate::observation::object_lists::ObjectLists;
-use crate::plan::create::scheduling::Node;
-use crate::plan::create::scheduling::Taint;
 
 /// The annotation that marks the default storage class (Kubernetes: "Change the default
 /// StorageClass").
@@ -96,33 +93,5 @@ impl Cluster {
             .iter()
             .filter(|it| is_free(it))
             .count())
-    }
-
-    /// Lists the nodes of the cluster.
-    pub async fn nodes(&self) -> Result<Vec<Node>, Fault> {
-        let nodes = Api::<v1::Node>::all(self.client.clone());
-        let all = list(&nodes, &ListParams::default()).await?;
-        Ok(all.into_iter().map(node).collect())
-    }
-}
-
-fn node(node: v1::Node) -> Node {
-    let spec = node.spec.unwrap_or_default();
-    let taint = |taint: v1::Taint| Taint {
-        key: taint.key,
-        value: taint.value.unwrap_or_default(),
-        effect: taint.effect,
-    };
-    let mut room = node
-        .status
-        .and_then(|it| it.allocatable)
-        .unwrap_or_default();
-    let mut of = |resource: &str| room.remove(resource)?.0.parse().ok();
-    Node {
-        cordoned: spec.unschedulable == Some(true),
-        labels: node.metadata.labels.unwrap_or_default(),
-        taints: spec.taints.into_iter().flatten().map(taint).collect(),
-        memory: of("memory"),
-        cpu: of("cpu"),
     }
 }

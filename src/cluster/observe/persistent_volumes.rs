@@ -32,10 +32,10 @@ use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
 use crate::manifest;
 use crate::manifest::predicted_pod_and_claim;
 use crate::observation::object_facts;
-use crate::plan::create::scheduling::node_problem;
 use crate::plan::durable_majority_checks::rescue_size;
 use crate::plan::quota_room;
 use crate::plan::scheduling::can_mount;
+use crate::plan::scheduling::node_problem;
 
 /// The timeout for a lookup that the command can do without.
 const DEADLINE: Duration = Duration::from_secs(10);
@@ -136,7 +136,7 @@ impl Cluster {
             replicas: rescue_size(seen)?,
             ..seen.ensemble()?.clone()
         };
-        let nodes = self.nodes().await.unwrap_or_default();
+        let nodes = self.all_nodes().await.unwrap_or_default();
         let has_nodes = if nodes.is_empty() {
             grown.placement.anti_affinity != AntiAffinity::Required
         } else {

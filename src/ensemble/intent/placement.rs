@@ -80,6 +80,14 @@ impl Default for Placement {
     }
 }
 
+impl Placement {
+    /// Returns the label of the topology domain that no two servers may share.
+    pub(crate) fn required_topology_key(&self) -> Option<&str> {
+        let key = self.topology_keys.first()?;
+        (self.anti_affinity == AntiAffinity::Required).then_some(key)
+    }
+}
+
 fn default_topology_keys() -> Vec<String> {
     vec!["kubernetes.io/hostname".to_owned(), ZONE.to_owned()]
 }

@@ -9,7 +9,7 @@ use crate::ensemble::intent::Storage;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::plan::create::scheduling;
+use crate::plan::scheduling;
 use crate::workflow::new_server_quota;
 
 /// Submits the first server's pod as a dry run, and its claim unless disks exist. A missing
@@ -58,7 +58,7 @@ async fn check_volumes(context: &Context<'_>, found: &Preflight) -> Result<(), E
 async fn check_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
     match context
         .cluster
-        .nodes()
+        .all_nodes()
         .await
         .map(|all| scheduling::node_problem(ensemble, &all))
     {

@@ -28,8 +28,8 @@ use crate::flags::create::EnsembleFlags;
 use crate::health::checks::backups::REFUSED_HELPER;
 use crate::health::rule::Rule;
 use crate::manifest;
-use crate::plan::create::scheduling;
 use crate::plan::create::start_resume_or_refuse::effective_ensemble;
+use crate::plan::scheduling;
 use crate::rights::first_resource_name;
 use crate::rights::requirement::IfDenied;
 use crate::rights::requirement::NETWORK_POLICIES;
@@ -249,7 +249,7 @@ impl PreflightChecks<'_> {
     /// Only warns, because an autoscaler may add nodes. Ignores the nodes' current workloads.
     async fn nodes(&self) -> CheckedView {
         let (id, fine) = ("nodes", "there are nodes for all servers");
-        let nodes = match self.context.cluster.nodes().await {
+        let nodes = match self.context.cluster.all_nodes().await {
             Ok(nodes) => nodes,
             Err(fault) => return check_result(id, fine, Err(fault)),
         };
