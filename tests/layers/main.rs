@@ -177,8 +177,10 @@ fn pure_modules_do_no_io() {
 #[test]
 fn one_place_for_each_thing() {
     refuse(|source| {
+        // The matching of label selectors is pure.
+        let code = source.code.replace("kube::core::Selector", "");
         let misplaced = |&&(word, place): &&(&str, &str)| {
-            !source.path.starts_with(place) && contains_word(&source.code, word)
+            !source.path.starts_with(place) && contains_word(&code, word)
         };
         let (word, place) = ONE_PLACE.iter().find(misplaced)?;
         Some(format!("must not contain `{word}`: only {place} may"))
