@@ -19,7 +19,6 @@ pub(crate) mod admin;
 pub(crate) mod directory_format;
 pub(crate) mod error;
 pub(crate) mod four_letter;
-pub(crate) mod http_response_parser;
 pub(crate) mod jute;
 pub(crate) mod message;
 pub(crate) mod quota;

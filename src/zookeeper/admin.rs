@@ -3,29 +3,34 @@
 //! The server reports errors as HTTP 200 with an `error` field in the JSON, or as HTTP 500 with an
 //! HTML page.
 
+use std::error::Error as _;
+use std::future::pending;
 use std::io;
+use std::iter::successors;
 use std::time::Duration;
 
+use bytes::Bytes;
+use http::Request;
+use http::Response;
+use http::StatusCode;
+use http::header;
+use http_body_util::BodyExt as _;
+use http_body_util::Empty;
+use hyper::body::Incoming;
+use hyper::client::conn::http1;
+use hyper_util::rt::TokioIo;
 use jiff::Timestamp;
 use jiff::fmt::rfc2822::DateTimeParser;
 use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 use serde_json::Value;
 use tokio::io::AsyncRead;
-use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWrite;
-use tokio::io::AsyncWriteExt as _;
 
 use crate::ensemble::zxid::parse_hex;
-use crate::zookeeper::http_response_parser::NotHttp;
-use crate::zookeeper::http_response_parser::Response;
-use crate::zookeeper::http_response_parser::head;
-use crate::zookeeper::http_response_parser::response;
 
 /// The response size limit, the same as for four-letter words.
 const MAX_RESPONSE_SIZE: usize = 8 << 20;
-/// The read buffer size for snapshots.
-const BUFFER_SIZE: usize = 64 << 10;
 /// The number of characters of an unexpected body that an error quotes.
 const EXCERPT_LENGTH: usize = 200;
 
@@ -53,8 +58,8 @@ pub(crate) enum AdminError {
     #[error("the AdminServer's answer is not JSON")]
     Json(#[from] serde_json::Error),
     /// Not an HTTP response.
-    #[error(transparent)]
-    Http(#[from] NotHttp),
+    #[error("the AdminServer's answer is not HTTP")]
+    Http(#[source] hyper::Error),
     /// The connection closed without a response. The AdminServer may be disabled or require TLS.
     #[error("the AdminServer closed the connection without an answer")]
     Empty,
@@ -64,6 +69,17 @@ pub(crate) enum AdminError {
     /// The stream failed.
     #[error("the connection to the AdminServer broke")]
     Broken(#[from] io::Error),
+}
+
+impl From<hyper::Error> for AdminError {
+    fn from(error: hyper::Error) -> Self {
+        let mut causes = successors(error.source(), |&it| it.source());
+        match causes.find_map(|it| it.downcast_ref::<io::Error>()) {
+            Some(cause) => Self::Broken(io::Error::new(cause.kind(), cause.to_string())),
+            None if error.is_parse() => Self::Http(error),
+            None => Self::Empty,
+        }
+    }
 }
 
 /// Sends `GET /commands/NAME`. Returns a JSON object with `command`, `error` (null) and the
@@ -82,7 +98,7 @@ where
 
 /// Like `command`, but also returns the server's time, to the second.
 pub(crate) async fn command_with_date<S>(
-    mut stream: S,
+    stream: S,
     name: &str,
     deadline: Duration,
 ) -> Result<(Value, Option<Timestamp>), AdminError>
@@ -93,13 +109,7 @@ where
     if name.is_empty() || !name.bytes().all(known) {
         return Err(AdminError::Name(name.to_owned()));
     }
-    let getting = get(&mut stream, name, "close");
-    let response = tokio::time::timeout(deadline, getting)
-        .await
-        .map_err(|_| AdminError::TimedOut(deadline))??;
-    let date = response.date.as_deref();
-    let date = date.and_then(|date| DateTimeParser::new().parse_timestamp(date).ok());
-    Ok((parse_result(response)?, date))
+    query(stream, name, "close", deadline).await
 }
 
 /// Like `command`, but keeps the connection open for the next one.
@@ -108,104 +118,119 @@ pub(crate) async fn command_keep_alive(
     name: &'static str,
     deadline: Duration,
 ) -> Result<Value, AdminError> {
-    let response = tokio::time::timeout(deadline, get(stream, name, "keep-alive")).await;
-    parse_result(response.map_err(|_| AdminError::TimedOut(deadline))??)
+    let (result, _) = query(stream, name, "keep-alive", deadline).await?;
+    Ok(result)
 }
 
-async fn get<S>(stream: &mut S, name: &str, connection: &str) -> Result<Response, AdminError>
-where
-    S: AsyncRead + AsyncWrite + Unpin,
-{
-    let request = format!(
-        "GET /commands/{name} HTTP/1.1\r\nHost: localhost\r\nConnection: {connection}\r\n\r\n"
+async fn query(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    name: &str,
+    connection: &str,
+    deadline: Duration,
+) -> Result<(Value, Option<Timestamp>), AdminError> {
+    let read = |response: Response<Incoming>| async {
+        let date =
+            field(&response, "date").and_then(|it| DateTimeParser::new().parse_timestamp(it).ok());
+        Ok((read_result(response).await?, date))
+    };
+    let request = get(
+        stream,
+        name,
+        (header::CONNECTION, connection),
+        deadline,
+        read,
     );
-    stream.write_all(request.as_bytes()).await?;
-    stream.flush().await?;
-    read(stream, Vec::new()).await
-}
-
-/// Reads the rest of a response that starts with `bytes`.
-async fn read(
-    stream: &mut (impl AsyncRead + Unpin),
-    mut bytes: Vec<u8>,
-) -> Result<Response, AdminError> {
-    let mut ended = false;
-    loop {
-        match response(&bytes, ended) {
-            _ if ended && bytes.is_empty() => return Err(AdminError::Empty),
-            Ok(Some(response)) => return Ok(response),
-            Ok(None) if bytes.len() < MAX_RESPONSE_SIZE => {}
-            Ok(None) => return Err(io::Error::other("a response without an end").into()),
-            Err(error) => return Err(error.into()),
-        }
-        ended = stream.read_buf(&mut bytes).await? == 0;
-    }
+    within(deadline, Box::pin(request)).await?
 }
 
 /// Requests a snapshot and streams it to `output` (ZooKeeper 3.9: `SnapshotCommand`). Returns the
 /// last zxid before the snapshot began. `user` is `NAME:PASSWORD`, and `silence` is the idle
 /// timeout.
 pub(crate) async fn snapshot(
-    mut stream: impl AsyncRead + AsyncWrite + Unpin,
+    stream: impl AsyncRead + AsyncWrite + Unpin,
     user: &SecretString,
     silence: Duration,
     output: &mut impl io::Write,
 ) -> Result<i64, AdminError> {
-    // HTTP/1.0 rules out a chunked response.
-    let request = format!(
-        "GET /commands/snapshot?streaming=true HTTP/1.0\r\nAuthorization: digest {}\r\n\r\n",
-        user.expose_secret()
-    );
-    stream.write_all(request.as_bytes()).await?;
-    stream.flush().await?;
-    let late = |_| AdminError::TimedOut(silence);
-    let began = tokio::time::timeout(silence, read_snapshot_head(&mut stream)).await;
-    let (zxid, mut left, mut piece) = began.map_err(late)??;
-    loop {
-        output.write_all(&piece)?;
-        left = left.saturating_sub(piece.len() as u64);
-        if left == 0 {
-            return Ok(zxid);
+    let read = |mut response: Response<Incoming>| async move {
+        let zxid =
+            field(&response, "last_zxid").and_then(|it| parse_hex(it.trim_start_matches("0x")));
+        let size = field(&response, "snapshot_size").and_then(|it| it.parse::<u64>().ok());
+        let Some((zxid, mut left)) = zxid.zip(size) else {
+            within(silence, read_result(response)).await??;
+            return Err(AdminError::Command("no snapshot".to_owned()));
+        };
+        // The server may end the body properly after a failure, so only the size reveals a truncation.
+        while 0 < left {
+            let piece = within(silence, next_piece(&mut response)).await??;
+            let piece = piece.ok_or(io::Error::from(io::ErrorKind::UnexpectedEof))?;
+            output.write_all(&piece)?;
+            left = left.saturating_sub(piece.len() as u64);
         }
-        piece.clear();
-        piece.reserve(BUFFER_SIZE);
-        let count = tokio::time::timeout(silence, stream.read_buf(&mut piece)).await;
-        if count.map_err(late)?? == 0 {
-            return Err(io::Error::from(io::ErrorKind::UnexpectedEof).into());
-        }
+        Ok(zxid.cast_signed())
+    };
+    let login = format!("digest {}", user.expose_secret());
+    get(
+        stream,
+        "snapshot?streaming=true",
+        (header::AUTHORIZATION, &login),
+        silence,
+        read,
+    )
+    .await
+}
+
+/// Sends one request, and drives the connection until `read` has finished with the response.
+async fn get<T, F: Future<Output = Result<T, AdminError>>>(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    command: &str,
+    (name, value): (header::HeaderName, &str),
+    head_timeout: Duration,
+    read: impl FnOnce(Response<Incoming>) -> F,
+) -> Result<T, AdminError> {
+    let request = Request::get(format!("/commands/{command}"))
+        .header(header::HOST, "localhost")
+        .header(name, value)
+        .body(Empty::<Bytes>::new())
+        .map_err(io::Error::other)?;
+    let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
+    let response = sender.send_request(request);
+    // The response and its body report the connection's errors.
+    let drive = async {
+        drop(connection.await);
+        pending().await
+    };
+    tokio::select! {
+        result = async { read(within(head_timeout, response).await??).await } => result,
+        never = drive => never,
     }
 }
 
-/// Reads the response head, and returns the snapshot's zxid, size and first bytes. Only the size
-/// can reveal a truncated transfer.
-async fn read_snapshot_head(
-    stream: &mut (impl AsyncRead + Unpin),
-) -> Result<(i64, u64, Vec<u8>), AdminError> {
-    let mut bytes = Vec::new();
-    while head(&bytes)?.is_none()
-        && bytes.len() < BUFFER_SIZE
-        && 0 < stream.read_buf(&mut bytes).await?
-    {}
-    let told = head(&bytes)?.and_then(|(head, first)| {
-        let zxid = parse_hex(head.field("last_zxid")?.trim_start_matches("0x"))?.cast_signed();
-        Some((
-            zxid,
-            head.field("snapshot_size")?.parse().ok()?,
-            first.to_vec(),
-        ))
-    });
-    if let Some(told) = told {
-        return Ok(told);
-    }
-    parse_result(read(stream, bytes).await?)?;
-    Err(AdminError::Command("no snapshot".to_owned()))
+async fn within<T>(limit: Duration, work: impl Future<Output = T>) -> Result<T, AdminError> {
+    let result = tokio::time::timeout(limit, work).await;
+    result.map_err(|_| AdminError::TimedOut(limit))
 }
 
-fn parse_result(response: Response) -> Result<Value, AdminError> {
-    let Response { status, body, .. } = response;
-    if status != 200 {
+fn field<'a>(response: &'a Response<Incoming>, name: &str) -> Option<&'a str> {
+    response.headers().get(name)?.to_str().ok()
+}
+
+async fn next_piece(response: &mut Response<Incoming>) -> Result<Option<Bytes>, AdminError> {
+    let frame = response.body_mut().frame().await.transpose()?;
+    Ok(frame.and_then(|it| it.into_data().ok()))
+}
+
+async fn read_result(mut response: Response<Incoming>) -> Result<Value, AdminError> {
+    let mut body = Vec::new();
+    while let Some(piece) = next_piece(&mut response).await? {
+        body.extend_from_slice(&piece);
+        if MAX_RESPONSE_SIZE < body.len() {
+            return Err(io::Error::other("a response without an end").into());
+        }
+    }
+    if response.status() != StatusCode::OK {
         return Err(AdminError::Status {
-            status,
+            status: response.status().as_u16(),
             text: excerpt(&body),
         });
     }

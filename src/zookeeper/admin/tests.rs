@@ -1,6 +1,8 @@
 //! Tests AdminServer commands with complete, fragmented, malformed and missing responses.
 
 use super::*;
+use tokio::io::AsyncReadExt as _;
+use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;
 
 const DEADLINE: Duration = Duration::from_secs(5);
@@ -96,7 +98,7 @@ async fn every_failure_is_a_value() {
     let cut = recorded!("3.9.5/admin-leader");
     assert!(matches!(
         failed(&cut[..cut.len() - 1]).await,
-        AdminError::Http(_)
+        AdminError::Broken(_)
     ));
 }
 
@@ -121,4 +123,54 @@ async fn only_names_are_sent() {
             "{name:?}"
         );
     }
+}
+
+#[tokio::test]
+async fn a_connection_carries_several_commands() {
+    let (mut client, mut server) = tokio::io::duplex(1 << 16);
+    tokio::spawn(async move {
+        while 0 < server.read(&mut [0; 256]).await.unwrap() {
+            for piece in [
+                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n",
+                "\r\n",
+            ] {
+                server.write_all(piece.as_bytes()).await.unwrap();
+                tokio::task::yield_now().await;
+            }
+        }
+    });
+    for _ in 0..3 {
+        let result = command_keep_alive(&mut client, "monitor", DEADLINE).await;
+        assert_eq!(result.unwrap(), serde_json::json!({}));
+    }
+}
+
+#[tokio::test]
+async fn a_snapshot_must_have_its_announced_size() {
+    for (size, is_whole) in [(4, true), (5, false)] {
+        let head = format!(
+            "HTTP/1.1 200 OK\r\nlast_zxid: 0x1f\r\nsnapshot_size: {size}\r\nTransfer-Encoding: chunked\r\n\r\n"
+        );
+        let stream = server(&[head.as_bytes(), b"2\r\nda\r\n", b"2\r\nta\r\n0\r\n\r\n"]);
+        let mut output = Vec::new();
+        let zxid = snapshot(stream, &"a:b".into(), DEADLINE, &mut output).await;
+        assert_eq!(
+            (zxid.ok(), &output[..]),
+            (is_whole.then_some(31), &b"data"[..])
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_refused_connection_keeps_its_kind() {
+    let refusal = futures::stream::iter([Err::<Bytes, _>(io::ErrorKind::ConnectionRefused)]);
+    let stream = tokio::io::join(
+        tokio_util::io::StreamReader::new(refusal),
+        tokio::io::sink(),
+    );
+    let error = command(stream, "leader", DEADLINE).await.unwrap_err();
+    assert!(
+        matches!(&error, AdminError::Broken(it) if it.kind() == io::ErrorKind::ConnectionRefused),
+        "{error:?}"
+    );
 }
