@@ -77,10 +77,6 @@ impl Cluster {
                 status: label(&secret.metadata, "status")
                     .unwrap_or_default()
                     .to_owned(),
-                chart: release["chart"]["metadata"]["name"]
-                    .as_str()
-                    .unwrap_or_default()
-                    .to_owned(),
                 has_delete_hooks: events.any(|it| it == "pre-delete" || it == "post-delete"),
                 objects: helm_release::objects(&release),
             })

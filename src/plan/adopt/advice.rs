@@ -5,7 +5,6 @@
 
 mod dependencies;
 pub(crate) mod next_steps;
-mod parent_charts;
 pub(crate) mod preconditions;
 pub(crate) mod surroundings;
 

@@ -3,12 +3,13 @@
 use serde_json::Value;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::adoption::source::Source;
+use crate::ensemble::security::CLIENT;
 use crate::ensemble::suggestion::command;
 use crate::plan::adopt::advice::dependencies::Dependencies;
 use crate::plan::adopt::advice::dependencies::dependencies;
 use crate::plan::adopt::advice::dependencies::endangered;
 use crate::plan::adopt::advice::dependencies::leftovers;
-use crate::plan::adopt::advice::parent_charts;
 use crate::plan::adopt::advice::surroundings::GitOps;
 use crate::plan::adopt::advice::surroundings::ObjectName;
 use crate::plan::adopt::advice::surroundings::Surroundings;
@@ -36,7 +37,7 @@ pub(crate) fn preview(around: &Surroundings, ensemble: &Ensemble, server: &Value
                  ZooKeeper, so render such an upgrade before you adopt"
             )
         }));
-        lines.extend(parent_charts::values(around));
+        lines.extend(parent_chart_step(around));
     }
     lines.extend(around.source.claims.is_empty().then(|| NO_DISKS.to_owned()));
     lines
@@ -63,11 +64,8 @@ pub(crate) fn next_steps(
         steps.extend(solr_steps(around));
         steps.extend(gitops_step(around));
     } else if !around.is_uninstalled() {
-        let is_pruned = around.gitops().is_some()
-            || around.application().is_some()
-            || around.helm_release().is_some() && around.release.is_none();
         steps.extend(endangered.iter().map(|it| {
-            if is_pruned {
+            if is_pruned(around) {
                 let annotate = command!("kubectl annotate {}", it.0)
                     .args(KEEP_ANNOTATIONS.split(' '))
                     .args(["--overwrite"]);
@@ -86,7 +84,7 @@ pub(crate) fn next_steps(
                     .to_owned(),
             ],
         });
-        steps.extend(parent_charts::values(around));
+        steps.extend(parent_chart_step(around));
     }
     let objects: Vec<String> = leftovers(around, ensemble, &used)
         .iter()
@@ -109,13 +107,29 @@ pub(crate) fn next_steps(
     steps
 }
 
+/// Whether an upgrade or a controller removes the source, rather than `helm uninstall` or the user.
+fn is_pruned(around: &Surroundings) -> bool {
+    around.gitops().is_some()
+        || around.application().is_some()
+        || around.helm_release().is_some() && around.release.is_none()
+}
+
+fn parent_chart_step(around: &Surroundings) -> Option<String> {
+    let (host, port) = client_address(&around.source);
+    is_pruned(around).then(|| {
+        format!(
+            "for charts that include ZooKeeper, docs/reference/adoption.md lists the values with which they use {host}:{port} instead"
+        )
+    })
+}
+
 fn helm_steps(
     around: &Surroundings,
     ensemble: &Ensemble,
     name: &str,
     endangered: &Dependencies,
 ) -> Vec<String> {
-    let (host, port) = parent_charts::client_address(&around.source);
+    let (host, port) = client_address(&around.source);
     let upgrade = format!(
         "its next upgrade must disable the chart's ZooKeeper and use {host}:{port}; render that upgrade first, and check every client's address"
     );
@@ -192,7 +206,7 @@ pub(super) fn solr_steps(around: &Surroundings) -> Vec<String> {
     let Some(cloud) = around.solr_cloud() else {
         return Vec::new();
     };
-    let (host, port) = parent_charts::client_address(&around.source);
+    let (host, port) = client_address(&around.source);
     vec![
         format!(
             "before you start the Solr Operator again, replace zookeeperRef.provided in SolrCloud {cloud} with zookeeperRef.connectionInfo: set internalConnectionString to {host}:{port}, and copy chroot, acl and readOnlyAcl"
@@ -201,4 +215,18 @@ pub(super) fn solr_steps(around: &Surroundings) -> Vec<String> {
             "if Solr's chart created the SolrCloud, keep that release, and instead add zk.address={host}:{port} to its values; under a GitOps controller, make either change in Git"
         ),
     ]
+}
+
+/// Returns an inherited Service that leads to all servers, with a cluster IP if possible, and its port.
+fn client_address(source: &Source) -> (&str, i32) {
+    let ordinary = source
+        .services
+        .iter()
+        .filter(|(_, it)| !it.is_headless && it.servers == source.ids())
+        .find_map(|(name, it)| {
+            let (port, _) = it.targets.iter().find(|(_, target)| **target == CLIENT.1)?;
+            Some((name.as_str(), *port))
+        });
+    let other = source.headless_service().or(source.services.keys().next());
+    ordinary.unwrap_or((other.unwrap_or(&source.name), CLIENT.1))
 }

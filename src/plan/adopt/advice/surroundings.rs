@@ -22,7 +22,7 @@ use crate::ensemble::suggestion::command;
 use crate::plan::adopt::namespace_objects::NamespaceObjects;
 
 /// The labels in which charts name their release.
-pub(super) const RELEASE_LABELS: [&str; 2] = [labels::INSTANCE, "release"];
+const RELEASE_LABELS: [&str; 2] = [labels::INSTANCE, "release"];
 
 #[derive(Clone, Default)]
 pub(crate) struct Surroundings {
@@ -40,7 +40,6 @@ pub(crate) struct Surroundings {
 #[derive(Clone, Default)]
 pub(crate) struct Release {
     pub(crate) status: String,
-    pub(crate) chart: String,
     pub(crate) has_delete_hooks: bool,
     /// The path of each template, and the object that it rendered.
     pub(crate) objects: Vec<(String, Value)>,
@@ -164,7 +163,7 @@ impl Surroundings {
     }
 
     /// Returns the paths of the charts that rendered the source. A release may have several ensembles.
-    pub(super) fn source_charts(&self) -> BTreeSet<&str> {
+    fn source_charts(&self) -> BTreeSet<&str> {
         let objects = self.release.iter().flat_map(|it| &it.objects);
         objects
             .filter(|(_, it)| self.is_named_after(&ObjectName::of(it).name))
@@ -316,7 +315,7 @@ impl fmt::Display for FluxObject {
 }
 
 /// Returns the path of a template's chart, if the template is one for ZooKeeper.
-pub(super) fn zookeeper_chart(template: &str) -> Option<&str> {
+fn zookeeper_chart(template: &str) -> Option<&str> {
     let (chart, file) = template.split_once("/templates/")?;
     let is_subchart = chart.contains('/') && chart.ends_with("zookeeper");
     (is_subchart || file.contains("zookeeper")).then_some(chart)

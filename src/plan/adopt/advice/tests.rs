@@ -198,34 +198,14 @@ fn objects_that_clients_use_are_kept() {
 }
 
 #[test]
-fn each_parent_chart_gets_its_own_values() {
-    for (chart, values) in [
-        ("solr", ": --set zookeeper.enabled=false\n"),
-        ("kafka", "--set 'externalZookeeper.servers={old:2181}'\n"),
-        (
-            "clickhouse",
-            "servers={old}' --set externalZookeeper.port=2181\n",
-        ),
-        ("pinot", "--set zookeeper.urlOverride=old:2181\n"),
-        ("druid", "--set zkHosts=old:2181\n"),
-        ("nifi", "--set zookeeper.url=old\n"),
-        ("pulsar", "no address): --set components.zookeeper=false\n"),
-        (
-            "shop/charts/druid",
-            "--set druid.zookeeper.enabled=false --set druid.zkHosts=",
-        ),
-    ] {
-        check(&steps(&subchart_of(chart)), &[values], &[UNINSTALL]);
-    }
+fn a_parent_chart_is_pointed_to_the_inherited_service() {
+    let values = "lists the values with which they use old:2181";
     check(
         &steps(&subchart_of("shop")),
-        &["also has deployment/app", "old:2181"],
-        &[UNINSTALL, "--set"],
+        &["also has deployment/app", values],
+        &[UNINSTALL],
     );
-    let mut around = under_flux();
-    around.objects.pods =
-        object(json!([{"metadata": {"labels": {"release": "bn", "chart": "druid-37.0.2"}}}]));
-    check(&steps(&around), &["zkHosts=old:2181"], &[UNINSTALL]);
+    check(&steps(&under_flux()), &[values], &[UNINSTALL]);
 }
 
 #[test]
@@ -374,27 +354,10 @@ fn the_briefing_names_the_mode_the_labels_and_the_unread_policies() {
 }
 
 #[test]
-fn another_zookeeper_in_the_release_gets_no_values() {
-    let mut around = subchart_of("shop");
-    let path = "shop/charts/kafka/charts/zookeeper/templates/all.yaml".to_owned();
-    around
-        .release
-        .as_mut()
-        .unwrap()
-        .objects
-        .insert(0, (path, named("StatefulSet", "second")));
-    check(&steps(&around), &[], &["--set"]);
-    let pod = |chart: &str| json!({"metadata": {"labels": {"release": "bn", "chart": chart}}});
-    around.release = None;
-    around.objects.pods = object(json!(["kafka-31.0.0", "zookeeper-13.8.8"].map(pod)));
-    check(&steps(&around), &[], &["--set"]);
-}
-
-#[test]
 fn the_preview_deletes_nothing() {
     for (around, line) in [
         (release(), "remove nothing"),
-        (subchart_of("druid"), "zkHosts"),
+        (subchart_of("druid"), "lists the values"),
         (under_flux(), "flux suspend helmrelease hr"),
     ] {
         let text = preview(&around, &new_ensemble(3), &Value::Null).join("\n");
