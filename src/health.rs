@@ -23,7 +23,6 @@ pub(crate) mod sizing;
 pub(crate) mod verdict;
 
 use crate::ensemble::Observed;
-use crate::health::checks::zones_network_and_probes::ONE_ZONE;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::health::verdict::Summary;
@@ -45,13 +44,6 @@ pub(crate) fn assess(seen: &Observed) -> Health {
     let rules = groups.flat_map(|group| group.rules);
     let found = rules.flat_map(|rule| rule.findings(seen));
     let mut findings: Vec<Finding> = found.collect();
-    // Many clusters have too few zones, so `status` lists this finding only with a cure.
-    findings.extend(
-        ONE_ZONE
-            .findings(seen)
-            .into_iter()
-            .filter(|it| it.fix.is_some()),
-    );
     findings.sort_by_key(|finding| finding.severity);
     let mut summary = verdict::summarize(seen);
     let gravest = findings.first().map(|finding| finding.severity);

@@ -20,7 +20,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-pub(crate) const ONE_ZONE: Rule = Rule {
+pub(super) const ONE_ZONE: Rule = Rule {
     id: "one-zone",
     severity: Severity::Info,
     fine: "the quorum survives the loss of any zone",
