@@ -202,7 +202,7 @@ pub struct Observed {
     /// The names of the pods whose server requests no CPU.
     pub(crate) pods_without_cpu: BTreeSet<String>,
     /// The servers whose disks none of the other suitable nodes can mount, or the reason why that is
-    /// unknown. Only `check` has this, and only if the quorum needs a node with several servers.
+    /// unknown. Only diagnostics have this, and only if the quorum needs a node with several servers.
     pub(crate) bound_disks: Option<Result<Vec<ServerId>, String>>,
     /// The helper pod of a restore, with the disk that it mounts. Only reports have this.
     pub(crate) restore_helper: Option<Box<(ServerId, Pod, Option<Claim>)>>,

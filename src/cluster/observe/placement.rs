@@ -59,14 +59,14 @@ impl Cluster {
     }
 
     /// Returns the servers for which another node would be suitable, although no such node can mount
-    /// their disks. It reads one page of nodes. The error names what could not be read.
+    /// their disks. The error names what could not be read.
     pub(crate) async fn bound_disks(&self, seen: &Observed) -> Result<Vec<ServerId>, String> {
         let pod = self
             .admitted_pod(seen)
             .await
             .ok_or_else(|| unread("list", "pods"))?;
-        let (mut nodes, _) = self
-            .first_nodes()
+        let mut nodes = self
+            .all_nodes()
             .await
             .map_err(|_| unread("list", "nodes"))?;
         nodes.retain(|it| scheduling::obstacle(&pod, it).is_none());
@@ -127,9 +127,9 @@ impl Cluster {
     ) -> Result<Vec<(ServerId, PersistentVolume)>, String> {
         let api = &Api::<PersistentVolume>::all(self.client.clone());
         let claims = self.claims_in_use(seen).await?;
-        let volumes = claims.into_iter().map(|(id, claim)| async move {
-            let name = claim.spec.and_then(|it| it.volume_name).unwrap_or_default();
-            api.get(&name).await.map(|volume| (id, volume))
+        let volumes = claims.into_iter().filter_map(|(id, claim)| {
+            let name = claim.spec?.volume_name?;
+            Some(async move { api.get(&name).await.map(|volume| (id, volume)) })
         });
         try_join_all(volumes)
             .await

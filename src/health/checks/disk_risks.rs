@@ -34,14 +34,14 @@ pub(super) const NODE_PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn disks_on_one_node(seen: &Observed) -> Vec<Case> {
-    let case = |(node, mut ids): (&str, Vec<ServerId>)| {
-        let bound = seen.bound_disks.as_ref()?.as_ref().ok()?;
-        ids.retain(|id| bound.contains(id));
+    let case = |(node, crowd): (&str, Vec<ServerId>)| {
+        let mut bound = seen.bound_disks.clone()?.ok()?;
+        bound.retain(|id| crowd.contains(id));
         let what = format!(
             "the disks of {} are bound to node {node}: its loss would end the quorum, and could lose acknowledged writes",
-            servers(ids.iter().copied())
+            servers(bound.iter().copied())
         );
-        (!has_majority_without(seen, &ids)).then(|| Case::new(what).about(ids))
+        (!has_majority_without(seen, &bound)).then(|| Case::new(what).about(crowd))
     };
     crowded_nodes(seen).into_iter().filter_map(case).collect()
 }

@@ -135,6 +135,22 @@ async fn the_constraints_of_the_admitted_pod_apply() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn neither_many_nodes_nor_an_unbound_claim_hide_the_warning() {
+    let world = crowded(HOSTNAME).await;
+    for number in 0..600 {
+        let mut cordoned = node(&format!("cordoned-{number}"), "a");
+        cordoned["spec"] = json!({"unschedulable": true});
+        put(&world, "nodes", cordoned);
+    }
+    world.api.store(|store| {
+        store.change("persistentvolumeclaims", "data-zk-server-3-0", |it| {
+            it["spec"]["volumeName"] = Value::Null;
+        });
+    });
+    assert_eq!(bound_disks(&world).await.0, "warning");
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_missing_right_is_named() {
     for right in ["list nodes", "get persistentvolumes"] {
         let world = crowded(HOSTNAME).await;
