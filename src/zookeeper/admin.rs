@@ -40,6 +40,9 @@ pub(crate) enum AdminError {
     /// The command name is invalid. Nothing was sent.
     #[error("{0:?} is not a valid AdminServer command: use lower-case letters, digits and _")]
     Name(String),
+    /// Nothing was sent.
+    #[error("the password has a control character, which HTTP cannot carry")]
+    Password,
     /// The server is starting or has no quorum.
     #[error("the server is not serving requests")]
     NotServing,
@@ -192,7 +195,7 @@ async fn get<T, F: Future<Output = Result<T, AdminError>>>(
         .header(header::HOST, "localhost")
         .header(name, value)
         .body(Empty::<Bytes>::new())
-        .map_err(io::Error::other)?;
+        .map_err(|_| AdminError::Password)?;
     let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
     let response = sender.send_request(request);
     // The response and its body report the connection's errors.

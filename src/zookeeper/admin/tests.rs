@@ -174,3 +174,18 @@ async fn a_refused_connection_keeps_its_kind() {
         "{error:?}"
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_login_is_one_header() {
+    for (user, is_sent) in [("a:b", true), ("a:b\r\nX: y", false)] {
+        let (client, mut server) = tokio::io::duplex(1 << 16);
+        let error = snapshot(client, &user.into(), DEADLINE, &mut io::sink())
+            .await
+            .unwrap_err();
+        assert_eq!(matches!(error, AdminError::Password), !is_sent, "{error}");
+        let mut request = String::new();
+        server.read_to_string(&mut request).await.unwrap();
+        let expected = "GET /commands/snapshot?streaming=true HTTP/1.1\r\nhost: localhost\r\nauthorization: digest a:b\r\n\r\n";
+        assert_eq!(request, if is_sent { expected } else { "" });
+    }
+}
