@@ -16,12 +16,7 @@ fn stable_lines<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
             .map_or(line, |it| it.0)
             .trim_end()
     });
-    let mut follows_finding = false;
-    let lines = lines.filter(|line| {
-        let is_its_fix = follows_finding && line.starts_with("  kubectl zk ");
-        follows_finding = is_together(line);
-        !is_progress(line) && !is_together(line) && !is_its_fix
-    });
+    let lines = lines.filter(|line| !is_progress(line) && !is_together(line));
     let lines = normalize_restart_order(lines);
     let mut lines: Vec<String> = lines.iter().map(|line| masked(line)).collect();
     lines.dedup_by(|line, before| line.is_empty() && before.is_empty());
