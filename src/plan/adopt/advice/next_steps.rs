@@ -118,7 +118,8 @@ fn parent_chart_step(around: &Surroundings) -> Option<String> {
     let (host, port) = client_address(&around.source);
     is_pruned(around).then(|| {
         format!(
-            "for charts that include ZooKeeper, docs/reference/adoption.md lists the values with which they use {host}:{port} instead"
+            "for charts that include ZooKeeper, docs/reference/adoption.md lists the values with \
+             which they use {host}:{port} instead"
         )
     })
 }
