@@ -106,6 +106,26 @@ pub(crate) fn is_idle(seen: &Observed, plan: &Plan) -> bool {
 }
 
 impl<'a> Drive<'a> {
+    /// Returns a drive that keeps the desired state, and prints no steps after a failure.
+    pub(crate) fn new(
+        context: &'a Context<'a>,
+        name: &'a EnsembleName,
+        attempt: Attempt<'a>,
+        timeout: Duration,
+        next: impl Fn(&Observed, &Run) -> Next + 'a,
+    ) -> Self {
+        Self {
+            context,
+            name,
+            attempt,
+            next: Box::new(next),
+            desired: &Ensemble::clone,
+            apply_options: ApplyOptions::default(),
+            timeout,
+            output: &Format::Table,
+        }
+    }
+
     /// Simulates the plan from `seen` to its goal, assuming that no step fails. Observes again
     /// after a transient refusal.
     pub(crate) async fn preview(

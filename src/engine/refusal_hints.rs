@@ -34,28 +34,35 @@ pub(crate) const RUN_AGAIN: &str = "run the same command again to continue";
 /// The purpose of the command that reverts an update.
 pub(crate) const GO_BACK: &str = "to go back";
 
-impl Attempt<'_> {
-    /// Returns the hint that reverts the operation, if there is one.
-    pub(crate) fn way_back(&self) -> Option<&str> {
-        Some(self.stuck_hint.as_str()).filter(|it| it.starts_with(GO_BACK))
-    }
-
-    /// Describes a deletion that retains the data.
-    pub(crate) fn deletion() -> Self {
+impl<'a> Attempt<'a> {
+    /// Describes an operation that the same command continues.
+    pub(crate) fn of(action: &'a str) -> Self {
         Self {
-            action: "delete",
+            action,
             stuck_hint: RUN_AGAIN.to_owned(),
             resume_hint: RUN_AGAIN.to_owned(),
         }
     }
 
+    /// Describes an operation that stops at a server which cannot start.
+    pub(crate) fn rolling(action: &'a str) -> Self {
+        Self {
+            stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
+            ..Self::of(action)
+        }
+    }
+
+    /// Returns the hint that reverts the operation, if there is one.
+    pub(crate) fn way_back(&self) -> Option<&str> {
+        Some(self.stuck_hint.as_str()).filter(|it| it.starts_with(GO_BACK))
+    }
+
     /// Describes a change of the member list.
     pub(crate) fn members() -> Self {
         Self {
-            action: "change the members of",
             stuck_hint: "once the cause is fixed, run the same command again, or scale back"
                 .to_owned(),
-            resume_hint: RUN_AGAIN.to_owned(),
+            ..Self::of("change the members of")
         }
     }
 }

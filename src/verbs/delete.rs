@@ -159,7 +159,7 @@ pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit,
         delete_data: args.delete_data,
         ..ChangeGoal::of(Operation::Delete)
     };
-    let attempt = Attempt::deletion();
+    let attempt = Attempt::of("delete");
     if let Some(seen) = &seen {
         lease::check_conflict(context, seen, &goal, &attempt).await?;
         check_adoption(context, seen)?;

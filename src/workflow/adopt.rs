@@ -455,11 +455,7 @@ async fn take_over<'a>(
     options: &AdoptOptions,
     name: &'a EnsembleName,
 ) -> Result<ChangeLease<'a>, Error> {
-    let attempt = Attempt {
-        action: "change",
-        stuck_hint: RUN_AGAIN.to_owned(),
-        resume_hint: RUN_AGAIN.to_owned(),
-    };
+    let attempt = Attempt::of("change");
     let lease = Box::pin(lease::acquire(
         context,
         name,

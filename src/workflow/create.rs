@@ -215,16 +215,10 @@ async fn add_missing_members(
         observers: current.observers,
         delete_data: false,
     };
-    let drive = Drive {
-        context,
-        name: &seen.name.clone(),
-        attempt: Attempt::members(),
-        next: Box::new(move |seen, run| scale::next(goal, seen, run)),
-        desired: &Ensemble::clone,
-        apply_options: ApplyOptions::default(),
-        timeout,
-        output: &Format::Table,
-    };
+    let name = seen.name.clone();
+    let drive = Drive::new(context, &name, Attempt::members(), timeout, |seen, run| {
+        scale::next(goal, seen, run)
+    });
     let (now, plan) = drive
         .preview(&ChangeGoal::of(Operation::Create), &seen)
         .await?;

@@ -26,7 +26,6 @@ use crate::observation::object_facts;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::poll;
-use crate::ui::Format;
 use crate::workflow::adopt::options::AdoptOptions;
 use crate::workflow::restore::safety_backup;
 
@@ -206,16 +205,10 @@ pub(super) async fn resize(
         observers: ensemble.observers,
         delete_data: true,
     };
-    let drive = Drive {
-        context,
-        name: &ensemble.name,
-        attempt: Attempt::members(),
-        next: Box::new(|seen, run| scale::next(goal, seen, run)),
-        desired: &Ensemble::clone,
-        apply_options: ApplyOptions::default(),
-        timeout: options.timeout,
-        output: &Format::Table,
-    };
+    let (name, timeout) = (&ensemble.name, options.timeout);
+    let drive = Drive::new(context, name, Attempt::members(), timeout, |seen, run| {
+        scale::next(goal, seen, run)
+    });
     // Its hints name verbs that are refused during an adoption.
     Box::pin(drive.run(lease))
         .await

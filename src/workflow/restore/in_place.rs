@@ -89,10 +89,7 @@ impl InPlaceRestore<'_> {
         what: &str,
     ) -> Result<Exit, Error> {
         let context = self.context;
-        let attempt = Attempt {
-            action: what,
-            ..Attempt::deletion()
-        };
+        let attempt = Attempt::of(what);
         let seen = require_managed(context, self.name, what).await?;
         let objects = context.cluster.restore_objects(self.name).await?;
         let sets = objects.sets.iter().map(ToString::to_string);

@@ -175,10 +175,7 @@ impl SecretRestore<'_> {
             Phase::Committed(_) => restore::unreachable_refusal(&seen),
             Phase::Replaced(_) => return Ok(()),
         };
-        let attempt = Attempt {
-            action,
-            ..Attempt::deletion()
-        };
+        let attempt = Attempt::of(action);
         lease::check_conflict(context, &seen, &goal, &attempt).await?;
         check_refusal(context, refusal, &seen, action)
     }

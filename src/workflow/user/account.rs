@@ -10,7 +10,6 @@ use crate::cluster::observe::user_logins::summarize;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::refusal_hints::Attempt;
-use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -69,11 +68,7 @@ pub(super) struct Account<'a> {
 }
 
 pub(super) fn attempt() -> Attempt<'static> {
-    Attempt {
-        action: ACTION,
-        stuck_hint: RUN_AGAIN.to_owned(),
-        resume_hint: RUN_AGAIN.to_owned(),
-    }
+    Attempt::of(ACTION)
 }
 
 impl<'a> Account<'a> {

@@ -1,6 +1,5 @@
 //! Makes the servers load a user's SASL login, and verifies the result as a client.
 
-use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::observe::user_logins::Logins;
 use crate::cluster::server::logins::Login;
@@ -11,7 +10,6 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::pod_references;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::engine::rolling_flags::warn_of_outage;
-use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::user_goal::UserAction;
@@ -30,7 +28,6 @@ use crate::plan::rolling::update::next;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::user::UserStep;
-use crate::ui::Format;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission;
@@ -42,16 +39,8 @@ use crate::workflow::user::account::Account;
 use crate::workflow::user::account::attempt;
 
 fn drive<'a>(account: &Account<'a>, next: impl Fn(&Observed, &Run) -> Next + 'a) -> Drive<'a> {
-    Drive {
-        context: account.context,
-        name: &account.change.name,
-        attempt: attempt(),
-        next: Box::new(next),
-        desired: &Ensemble::clone,
-        apply_options: ApplyOptions::default(),
-        timeout: account.change.timeout,
-        output: &Format::Table,
-    }
+    let (context, change) = (account.context, account.change);
+    Drive::new(context, &change.name, attempt(), change.timeout, next)
 }
 
 /// Fails unless the servers can be restarted. Otherwise, a Secret would get a password that they
