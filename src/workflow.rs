@@ -4,6 +4,7 @@
 pub(crate) mod adopt;
 pub(crate) mod apply;
 pub(crate) mod backup_schedule;
+pub(crate) mod change;
 pub(crate) mod create;
 pub(crate) mod guard;
 pub(crate) mod helper_admission;

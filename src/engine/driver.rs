@@ -15,7 +15,6 @@ use futures::future::join_all;
 use tokio::time::Instant;
 
 use crate::cluster::change::apply::options::ApplyOptions;
-use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::observe::poller::Decided;
 use crate::engine::Context;
 use crate::engine::assumptions;
@@ -100,11 +99,6 @@ pub(crate) struct Drive<'a> {
     pub(crate) output: &'a Format,
 }
 
-/// Returns true if there is nothing to do or wait for, so no change lease is needed.
-pub(crate) fn is_idle(seen: &Observed, plan: &Plan) -> bool {
-    plan.steps.is_empty() && plan.waits.is_none() && seen.change.is_none() && !seen.updating
-}
-
 impl<'a> Drive<'a> {
     /// Returns a drive that keeps the desired state, and prints no steps after a failure.
     pub(crate) fn new(
@@ -168,15 +162,6 @@ impl<'a> Drive<'a> {
         let (force, verb) = (self.apply_options.force, self.attempt.action);
         assumptions::check_plan(self.context, &seen, &plan.steps, force, verb).await?;
         Ok((seen, plan))
-    }
-
-    /// Acquires the change lease.
-    pub(crate) async fn acquire_lease(
-        &self,
-        goal: &ChangeGoal,
-        scope: FenceScope,
-    ) -> Result<ChangeLease<'a>, Error> {
-        lease::acquire(self.context, self.name, goal, scope, &self.attempt).await
     }
 
     /// Runs the plan until it completes or another change preempts it.

@@ -5,16 +5,11 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::engine::Context;
-use crate::engine::plan_output::print_dry_run;
-use crate::engine::plan_output::require_complete_plan;
 use crate::ensemble::Observed;
-use crate::error::Error;
-use crate::error::Exit;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::duration;
 use crate::health::finding::Finding;
 use crate::health::impact::risky_edits;
-use crate::plan::simulate::Plan;
 use crate::plan::step::Step;
 use crate::ui::Format;
 
@@ -23,7 +18,7 @@ use crate::ui::Format;
 pub(crate) struct RollingFlags {
     /// Only show the steps that would be taken, and change nothing
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
-    dry_run: DryRun,
+    pub(crate) dry_run: DryRun,
     /// Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the
     /// status by default
     #[arg(
@@ -54,23 +49,6 @@ impl RollingFlags {
 
     pub(crate) fn is_dry_run(&self) -> bool {
         self.dry_run != DryRun::None
-    }
-
-    pub(crate) fn is_client_dry_run(&self) -> bool {
-        self.dry_run == DryRun::Client
-    }
-
-    /// Prints the steps of a dry run. `what` completes "ensemble/zk WHAT (dry run)".
-    pub(crate) fn print_dry_run(
-        &self,
-        context: &Context<'_>,
-        seen: &Observed,
-        plan: Plan,
-        what: &str,
-    ) -> Result<Exit, Error> {
-        let steps = require_complete_plan(context, seen, plan)?;
-        print_dry_run(context, &self.output, seen, steps, (what, self.dry_run))?;
-        Ok(Exit::Success)
     }
 }
 

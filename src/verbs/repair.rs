@@ -8,16 +8,12 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
-use crate::engine::driver::is_idle;
 use crate::engine::ensemble_lookup::require_managed;
-use crate::engine::plan_output::print_dry_run;
-use crate::engine::plan_output::print_result;
-use crate::engine::plan_output::require_complete_plan;
+use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -29,7 +25,6 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::ReplaceDataFlags;
-use crate::flags::dry_run::DryRun;
 use crate::flags::dry_run::StepFlags;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
@@ -45,6 +40,9 @@ use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::verbs::repair::diverged_data::DataRepair;
+use crate::workflow::change::Change;
+use crate::workflow::change::Phases;
+use crate::workflow::change::Preview;
 use crate::workflow::restore::in_place::InPlaceRestore;
 use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::security::required_secrets;
@@ -173,44 +171,31 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
         _ => addresses::next,
     };
     let drive = Drive {
-        context,
-        name: &args.name,
-        attempt: Attempt::members(),
-        next: Box::new(next),
-        desired: &Ensemble::clone,
-        apply_options: ApplyOptions::default(),
-        timeout: args.timeout,
         output: &args.steps.output,
+        ..Drive::new(context, &args.name, Attempt::members(), args.timeout, next)
     };
-    let goal = ChangeGoal::of(Operation::Repair);
-    let (seen, plan) = drive.preview(&goal, &first).await?;
-    if args.steps.dry_run != DryRun::None {
-        let steps = require_complete_plan(context, &seen, plan)?;
-        let what = ("repaired", args.steps.dry_run);
-        print_dry_run(context, &args.steps.output, &seen, steps, what)?;
-        return Ok(Exit::Success);
+    let goal = (ChangeGoal::of(Operation::Repair), FenceScope::Disks);
+    let change = Change::new(drive, goal, args.steps.dry_run, "repaired");
+    if let Some(result) = change.run(&AddressRepair, &first).await? {
+        change.print_result(&result).await?;
     }
-    if is_idle(&seen, &plan) {
-        print_result(
-            context,
-            &args.steps.output,
-            &DriveResult::unchanged(seen),
-            "repaired",
-        )
-        .await?;
-        return Ok(Exit::Success);
-    }
-    let lease = drive.acquire_lease(&goal, FenceScope::Disks).await?;
-    let work = async {
-        if let Some(ensemble) = seen.ensemble() {
-            certify_addresses(context, ensemble).await?;
+    Ok(Exit::Success)
+}
+
+struct AddressRepair;
+
+impl Phases for AddressRepair {
+    async fn perform(
+        &self,
+        change: &Change<'_>,
+        lease: &ChangeLease<'_>,
+        preview: &Preview,
+    ) -> Result<DriveResult, Error> {
+        if let Some(ensemble) = preview.seen.ensemble() {
+            certify_addresses(change.drive.context, ensemble).await?;
         }
-        let mut result = Box::pin(drive.run(&lease)).await?;
-        lease.release_and_update(&mut result.seen).await?;
-        print_result(context, &args.steps.output, &result, "repaired").await?;
-        Ok(Exit::Success)
-    };
-    lease.abandon_on_error(Box::pin(work)).await
+        change.drive.run(lease).await
+    }
 }
 
 /// Adds the new addresses to the certificate of the client ports. The member list matters more,

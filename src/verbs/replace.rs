@@ -3,11 +3,11 @@
 
 use std::cell::Cell;
 use std::path::Path;
+use std::time::Duration;
 
 use clap::Args;
 use jiff::Timestamp;
 
-use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
@@ -15,10 +15,8 @@ use crate::engine::driver::DriveResult;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::last_transient_fault::LastTransientFault;
 use crate::engine::lease::ChangeLease;
-use crate::engine::plan_output::print_result;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
-use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -36,6 +34,7 @@ use crate::flags::value_parsers;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::replace::Goal;
+use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::poll;
@@ -51,9 +50,9 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
-use crate::workflow::guard::Guard;
-use crate::workflow::guard::verdict::Route;
-use crate::workflow::pod_admission;
+use crate::workflow::change::Change;
+use crate::workflow::change::Phases;
+use crate::workflow::change::Preview;
 use crate::workflow::reused_directory::require_empty_start;
 use crate::workflow::saved_tree::TreeSaver;
 use crate::workflow::security::required_secrets;
@@ -111,74 +110,111 @@ pub(crate) struct ReplaceArgs {
 pub(crate) async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "replace a server of").await?;
     required_secrets::require_restartable(context, &first).await?;
-    let id = args.id;
-    let what = format!("replace server {id} of");
-    let size = Box::pin(grown_size(context, &first, id)).await?;
-    let may_empty = Cell::new(true);
-    let is_unsaved = Cell::new(false);
-    let aim = ChangeGoal {
+    let (id, how) = (args.id, &args.how);
+    let (action, done) = (
+        format!("replace server {id} of"),
+        format!("server {id} replaced"),
+    );
+    let replace = Replace {
+        context,
+        args: &args,
+        size: Box::pin(grown_size(context, &first, id)).await?,
+        may_empty: Cell::new(true),
+        is_unsaved: Cell::new(false),
+    };
+    let attempt = Attempt::rolling(&action);
+    let drive = Drive {
+        output: &how.output,
+        ..Drive::new(context, &args.name, attempt, how.timeout, |seen, run| {
+            replace.next(seen, run)
+        })
+    };
+    let goal = ChangeGoal {
         servers: [id].into(),
         ..ChangeGoal::of(Operation::Replace)
     };
-    let goal = |seen: &Observed| Goal {
-        id,
-        may_empty: may_empty.get(),
-        made_since: replace::is_disk_replaced(seen, id),
-    };
-    let drive = Drive {
-        context,
-        name: &args.name,
-        attempt: Attempt {
-            action: &what,
-            stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
-            resume_hint: RUN_AGAIN.to_owned(),
-        },
-        next: Box::new(|seen, run| {
-            // The server may have begun to lead while the prompt was open.
-            if is_unsaved.get() && run.emptied.is_none() && seen.is_split() {
-                return Next::Refuse(Refusal::NoQuorum(seen.no_quorum_reason()));
-            }
-            replace::next_with_size(goal(seen), size.as_ref(), seen, run)
-        }),
-        desired: &Ensemble::clone,
-        apply_options: ApplyOptions::default(),
-        timeout: args.how.timeout,
-        output: &args.how.output,
-    };
-    let (seen, plan) = drive.preview(&aim, &first).await?;
-    let guard = Guard::new(context, &what, Route::Pending);
-    guard.check_steps(&seen, &plan.steps, &aim).await?;
-    pod_admission::check_unchanged(context, &seen, &plan.steps, &plan.steps, &args.how).await?;
-    let stale_leader = stale_leader_of(&seen, id);
-    if let Some(leader) = stale_leader {
-        context.ui.status(&format!(
-            "server {id} is stale: the tree of server {leader} is first saved in the \
-             current directory"
-        ));
-        context.ui.warning(
-            "writes that the stale servers accept after that are lost, so \
-             stop the clients that write",
-        );
+    let change = Change::new(drive, (goal, FenceScope::Disks), how.dry_run, &done);
+    if let Some(result) = change.run(&replace, &first).await? {
+        if result.seen.ensemble().is_some_and(|it| !it.is_ephemeral()) {
+            Box::pin(require_empty_start(context, &result.seen, id)).await?;
+        }
+        change.print_result(&result).await?;
     }
-    if args.how.is_dry_run() {
-        return args
-            .how
-            .print_dry_run(context, &seen, plan, &format!("server {id} replaced"));
+    Ok(Exit::Success)
+}
+
+struct Replace<'a> {
+    context: &'a Context<'a>,
+    args: &'a ReplaceArgs,
+    /// The size to which the new disk is expanded.
+    size: Option<Quantity>,
+    /// Whether the disk may be deleted. After the preview, that takes the user's confirmation.
+    may_empty: Cell<bool>,
+    /// Whether the change has begun without saving a stale leader's tree.
+    is_unsaved: Cell<bool>,
+}
+
+impl Replace<'_> {
+    fn next(&self, seen: &Observed, run: &Run) -> Next {
+        // The server may have begun to lead while the prompt was open.
+        if self.is_unsaved.get() && run.emptied.is_none() && seen.is_split() {
+            return Next::Refuse(Refusal::NoQuorum(seen.no_quorum_reason()));
+        }
+        let goal = Goal {
+            id: self.args.id,
+            may_empty: self.may_empty.get(),
+            made_since: replace::is_disk_replaced(seen, self.args.id),
+        };
+        replace::next_with_size(goal, self.size.as_ref(), seen, run)
     }
-    may_empty.set(plan.steps.iter().any(|step| step.is_destructive(&seen)));
-    if may_empty.get() {
-        confirm(context, &args, &seen, &plan.steps)?;
+}
+
+impl Phases for Replace<'_> {
+    async fn check(&self, preview: &Preview) -> Result<(), Error> {
+        let (ui, id) = (self.context.ui, self.args.id);
+        if let Some(leader) = stale_leader_of(&preview.seen, id) {
+            ui.status(&format!(
+                "server {id} is stale: the tree of server {leader} is first saved in the \
+                 current directory"
+            ));
+            ui.warning(
+                "writes that the stale servers accept after that are lost, so \
+                 stop the clients that write",
+            );
+        }
+        Ok(())
     }
-    if let Some(leader) = stale_leader {
-        Box::pin(save_tree(context, &args, &seen, leader)).await?;
+
+    async fn prepare(&self, Preview { seen, plan }: &Preview) -> Result<(), Error> {
+        let Self { context, args, .. } = *self;
+        let deletes = plan.steps.iter().any(|step| step.is_destructive(seen));
+        self.may_empty.set(deletes);
+        if deletes {
+            confirm(context, args, seen, &plan.steps)?;
+        }
+        let stale_leader = stale_leader_of(seen, args.id);
+        if let Some(leader) = stale_leader {
+            Box::pin(save_tree(context, args, seen, leader)).await?;
+        }
+        self.is_unsaved.set(stale_leader.is_none());
+        Ok(())
     }
-    is_unsaved.set(stale_leader.is_none());
-    let lease = drive.acquire_lease(&aim, FenceScope::Disks).await?;
-    let work = async {
-        let result = Box::pin(guard.run(&drive, &lease)).await?;
-        finish(context, &args, &lease, result).await
-    };
-    lease.abandon_on_error(Box::pin(work)).await
+
+    /// A new disk that is already in sync still needs its mark.
+    fn has_other_work(&self, _: &Observed) -> bool {
+        true
+    }
+
+    async fn perform(
+        &self,
+        change: &Change<'_>,
+        lease: &ChangeLease<'_>,
+        _: &Preview,
+    ) -> Result<DriveResult, Error> {
+        let mut result = change.guard.run(&change.drive, lease).await?;
+        result.seen = mark_new_disk(self.context, &result.seen, self.args.how.timeout).await?;
+        Ok(result)
+    }
 }
 
 fn stale_leader_of(seen: &Observed, id: ServerId) -> Option<ServerId> {
@@ -301,37 +337,19 @@ fn describe_server(seen: &Observed, id: ServerId) -> String {
     )
 }
 
-/// Marks the new disk, and shows the status.
-async fn finish(
+/// Retries the marking: without the mark, the next run would mistake the new disk for an old one and
+/// delete it.
+async fn mark_new_disk(
     context: &Context<'_>,
-    args: &ReplaceArgs,
-    lease: &ChangeLease<'_>,
-    mut result: DriveResult,
-) -> Result<Exit, Error> {
-    quorum_wait::close_acls_before_seal(context, &result.seen).await?;
-    // Retry the marking: without the mark, the next run would mistake the new disk for an old one
-    // and delete it.
+    seen: &Observed,
+    timeout: Duration,
+) -> Result<Observed, Error> {
+    quorum_wait::close_acls_before_seal(context, seen).await?;
     let last_fault = LastTransientFault::default();
-    let marked = poll::within(args.how.timeout, || async {
-        last_fault.record(
-            quorum_wait::seal_and_mark(context, &result.seen)
-                .await
-                .map(Some),
-        )
+    let marked = poll::within(timeout, || async {
+        last_fault.record(quorum_wait::seal_and_mark(context, seen).await.map(Some))
     });
-    result.seen = marked
+    marked
         .await
-        .map_err(|error| last_fault.attach_to_timeout(error))?;
-    lease.release_and_update(&mut result.seen).await?;
-    if result.seen.ensemble().is_some_and(|it| !it.is_ephemeral()) {
-        Box::pin(require_empty_start(context, &result.seen, args.id)).await?;
-    }
-    print_result(
-        context,
-        &args.how.output,
-        &result,
-        &format!("server {} replaced", args.id),
-    )
-    .await?;
-    Ok(Exit::Success)
+        .map_err(|error| last_fault.attach_to_timeout(error))
 }

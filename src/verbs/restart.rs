@@ -4,18 +4,13 @@ use std::collections::BTreeSet;
 
 use clap::Args;
 
-use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::ensemble_lookup::require_managed;
-use crate::engine::plan_output::print_result;
 use crate::engine::refusal_hints::Attempt;
-use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::engine::rolling_flags::warn_of_drift;
-use crate::engine::rolling_flags::warn_of_outage;
-use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeGoal;
@@ -26,6 +21,7 @@ use crate::flags::value_parsers;
 use crate::plan::guard::restarts;
 use crate::plan::rolling::restart;
 use crate::plan::rolling::restart::Targets;
+use crate::plan::step::Step;
 use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::HOLD_LEASE;
 use crate::rights::groups::LIST_OBJECTS;
@@ -40,9 +36,9 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
-use crate::workflow::guard::Guard;
-use crate::workflow::guard::verdict::Route;
-use crate::workflow::pod_admission;
+use crate::workflow::change::Change;
+use crate::workflow::change::Phases;
+use crate::workflow::change::Preview;
 use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `restart`.
@@ -115,40 +111,38 @@ pub(crate) async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit
     } else {
         Targets::These(ids)
     };
+    let (how, attempt) = (&args.how, Attempt::rolling("restart"));
     let drive = Drive {
+        output: &how.output,
+        ..Drive::new(context, &args.name, attempt, how.timeout, |seen, run| {
+            restart::next(&targets, seen, run)
+        })
+    };
+    let change = Change::new(drive, (goal, FenceScope::Servers), how.dry_run, "restarted");
+    let restart = Restart {
         context,
-        name: &args.name,
-        attempt: Attempt {
-            action: "restart",
-            stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
-            resume_hint: RUN_AGAIN.to_owned(),
-        },
-        next: Box::new(|seen, run| restart::next(&targets, seen, run)),
-        desired: &Ensemble::clone,
-        apply_options: ApplyOptions::default(),
-        timeout: args.how.timeout,
-        output: &args.how.output,
+        servers: targets.ids(&first),
     };
-    let (seen, plan) = drive.preview(&goal, &first).await?;
-    let restarted = targets.ids(&first);
-    warn_of_drift(context, &first, |finding| {
-        finding.servers.iter().any(|id| restarted.contains(id))
-    });
-    let guard = Guard::new(context, "restart", Route::Pending);
-    // The plan may end at a wait, before it has named all servers.
-    let foreseen = restarts(&restarted);
-    guard.check_steps(&seen, &foreseen, &goal).await?;
-    pod_admission::check_unchanged(context, &seen, &plan.steps, &foreseen, &args.how).await?;
-    if args.how.is_dry_run() {
-        return args.how.print_dry_run(context, &seen, plan, "restarted");
+    if let Some(result) = change.run(&restart, &first).await? {
+        change.print_result(&result).await?;
     }
-    warn_of_outage(context, &first, &plan.steps);
-    let lease = drive.acquire_lease(&goal, FenceScope::Servers).await?;
-    let work = async {
-        let mut result = Box::pin(guard.run(&drive, &lease)).await?;
-        lease.release_and_update(&mut result.seen).await?;
-        print_result(context, &args.how.output, &result, "restarted").await?;
-        Ok(Exit::Success)
-    };
-    lease.abandon_on_error(Box::pin(work)).await
+    Ok(Exit::Success)
+}
+
+struct Restart<'a> {
+    context: &'a Context<'a>,
+    servers: BTreeSet<ServerId>,
+}
+
+impl Phases for Restart<'_> {
+    fn foreseen(&self, _: &Preview) -> Vec<Step> {
+        restarts(&self.servers)
+    }
+
+    async fn check(&self, preview: &Preview) -> Result<(), Error> {
+        warn_of_drift(self.context, &preview.seen, |finding| {
+            finding.servers.iter().any(|id| self.servers.contains(id))
+        });
+        Ok(())
+    }
 }

@@ -11,7 +11,6 @@ use crate::cluster::Fault;
 use crate::cluster::fault::admission::Rejection;
 use crate::engine::Context;
 use crate::engine::pod_references::skipped;
-use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -20,6 +19,7 @@ use crate::ensemble::settings::servers::MEMORY;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
 use crate::manifest::predicted_pod_and_claim;
 use crate::observation::object_facts;
 use crate::plan::guard::restarts;
@@ -71,20 +71,24 @@ pub(crate) async fn check_unchanged(
     seen: &Observed,
     steps: &[Step],
     foreseen: &[Step],
-    how: &RollingFlags,
+    dry_run: DryRun,
 ) -> Result<(), Error> {
     let Some(desired) = seen.ensemble() else {
         return Ok(());
     };
     let change = PodChange {
         seen,
-        steps: if how.is_client_dry_run() { &[] } else { steps },
+        steps: if dry_run == DryRun::Client {
+            &[]
+        } else {
+            steps
+        },
         desired,
         templates: &Templates::new(),
         is_corrective: false,
         follows_changes: false,
-        may_ask: !how.is_dry_run(),
-        missing_rights: if how.is_dry_run() && !how.is_client_dry_run() {
+        may_ask: dry_run == DryRun::None,
+        missing_rights: if dry_run == DryRun::Server {
             MissingRights::Named
         } else {
             MissingRights::Expected

@@ -11,11 +11,8 @@ use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
-use crate::engine::driver::is_idle;
 use crate::engine::lease::ChangeLease;
-use crate::engine::plan_output::print_dry_run;
 use crate::engine::plan_output::print_result;
-use crate::engine::plan_output::require_complete_plan;
 use crate::engine::pod_references::skipped;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
@@ -36,11 +33,14 @@ use crate::flags::dry_run::DryRun;
 use crate::plan::create::start_resume_or_refuse;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
+use crate::plan::run_state::Run;
 use crate::plan::scheduling;
-use crate::plan::simulate::Plan;
 use crate::plan::step::Step;
 use crate::ui::Format;
 use crate::ui::PromptError;
+use crate::workflow::change::Change;
+use crate::workflow::change::Phases;
+use crate::workflow::change::Preview;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::new_server_quota;
@@ -82,59 +82,16 @@ pub(crate) async fn run(
     Ok(())
 }
 
-/// Runs the checks and returns the plan, with the observation that it is for. Changes nothing.
+/// Makes the checks of the members and their clients, and changes nothing.
 pub(crate) async fn preview(
     context: &Context<'_>,
     options: &ScaleOptions,
     first: &Observed,
-) -> Result<(Observed, Plan), Error> {
-    Box::pin(checked_plan(
-        context,
-        options,
-        &guard(context, options),
-        first,
-    ))
-    .await
-}
-
-fn guard<'a>(context: &'a Context<'a>, options: &ScaleOptions) -> Guard<'a> {
-    let forced = Route::Update {
-        force: true,
-        undo: false,
-    };
-    Guard::new(
-        context,
-        "scale",
-        if options.force {
-            forced
-        } else {
-            Route::Pending
-        },
-    )
-}
-
-async fn checked_plan(
-    context: &Context<'_>,
-    options: &ScaleOptions,
-    guard: &Guard<'_>,
-    first: &Observed,
-) -> Result<(Observed, Plan), Error> {
-    let desired = resize(options.goal);
+) -> Result<(), Error> {
+    let (scale, desired) = (Scale { context, options }, resize(options.goal));
     check_name_conflicts(context, first, &desired).await?;
-    let drive = drive(context, options, &desired);
-    let (seen, plan) = drive.preview(&aim(options.goal), first).await?;
-    check_current(options, &seen)?;
-    guard
-        .check_steps(&seen, &plan.steps, &aim(options.goal))
-        .await?;
-    Box::pin(connections::check(
-        context,
-        &seen,
-        options.goal,
-        options.force,
-    ))
-    .await?;
-    Ok((seen, plan))
+    let preview = scale.change(&desired).preview(&scale, first).await?;
+    scale.check_members(&preview.seen).await
 }
 
 /// Like `run`, but returns the result. A dry run prints its steps, and has none. Prompts for
@@ -144,59 +101,127 @@ pub(crate) async fn run_without_output(
     options: &ScaleOptions,
     first: &Observed,
 ) -> Result<Option<DriveResult>, Error> {
-    let (goal, desired) = (options.goal, resize(options.goal));
-    let guard = guard(context, options);
-    let (seen, plan) = Box::pin(checked_plan(context, options, &guard, first)).await?;
-    if let Some(current) = seen.ensemble() {
-        Box::pin(check_quotas(context, &seen, &desired(current))).await?;
-        if plan.steps.iter().any(|it| matches!(it, Step::Start { .. })) {
-            Box::pin(check_nodes(context, options, &desired(current))).await?;
+    let (scale, desired) = (Scale { context, options }, resize(options.goal));
+    check_name_conflicts(context, first, &desired).await?;
+    let result = scale.change(&desired).run(&scale, first).await?;
+    // The new Services have addresses now.
+    if let Some(scaled) = result.as_ref().and_then(|it| it.seen.ensemble()) {
+        required_secrets::ensure_certificates(context, scaled).await?;
+    }
+    Ok(result)
+}
+
+struct Scale<'a> {
+    context: &'a Context<'a>,
+    options: &'a ScaleOptions,
+}
+
+impl<'a> Scale<'a> {
+    fn change(&self, desired: &'a dyn Fn(&Ensemble) -> Ensemble) -> Change<'a> {
+        let Self { context, options } = *self;
+        let (name, goal) = (&options.name, options.goal);
+        let next = move |seen: &Observed, run: &Run| scale::next(goal, seen, run);
+        let drive = Drive {
+            desired,
+            apply_options: ApplyOptions {
+                force: options.force_conflicts,
+                ..ApplyOptions::default()
+            },
+            output: &options.output,
+            ..Drive::new(context, name, Attempt::members(), options.timeout, next)
+        };
+        let route = if options.force {
+            Route::Update {
+                force: true,
+                undo: false,
+            }
+        } else {
+            Route::Pending
+        };
+        Change {
+            guard: Guard::new(context, "scale", route),
+            ..Change::new(
+                drive,
+                (aim(goal), FenceScope::All),
+                options.dry_run,
+                "scaled",
+            )
         }
-        Box::pin(certificate_checks::advise(context, &desired(current))).await;
     }
-    if options.dry_run != DryRun::None {
-        return dry_run(context, options, &seen, &desired, plan)
-            .await
-            .map(|()| None);
+
+    async fn check_members(&self, seen: &Observed) -> Result<(), Error> {
+        let Self { context, options } = *self;
+        check_current(options, seen)?;
+        Box::pin(connections::check(
+            context,
+            seen,
+            options.goal,
+            options.force,
+        ))
+        .await
     }
-    if plan.steps.iter().any(|step| step.is_destructive(&seen)) {
-        confirm(context, options, &seen, &plan.steps)?;
-    }
-    // New servers need valid certificates that have their names.
-    if let Some(current) = seen.ensemble() {
-        required_secrets::ensure_certificates(context, &desired(current)).await?;
-        // Only a new pod depends on the Secret of `--tls-secret`.
-        let mut mounted = current.clone();
-        if goal
-            .roles()
-            .keys()
-            .all(|id| seen.members.get(id).is_some_and(|it| it.pod.is_some()))
-        {
-            mounted.security.tls_secret = None;
+}
+
+impl Phases for Scale<'_> {
+    async fn check(&self, Preview { seen, plan }: &Preview) -> Result<(), Error> {
+        let Self { context, options } = *self;
+        self.check_members(seen).await?;
+        if let Some(desired) = seen.ensemble().map(resize(options.goal)) {
+            Box::pin(check_quotas(context, seen, &desired)).await?;
+            if plan.steps.iter().any(|it| matches!(it, Step::Start { .. })) {
+                Box::pin(check_nodes(context, options, &desired)).await?;
+            }
+            Box::pin(certificate_checks::advise(context, &desired)).await;
         }
-        required_secrets::require_mountable(context, Some(&mounted)).await?;
+        Ok(())
     }
-    if is_idle(&seen, &plan) {
-        return Ok(Some(DriveResult::unchanged(seen)));
+
+    async fn dry_run(&self, change: &Change<'_>, preview: Preview) -> Result<(), Error> {
+        let Preview { seen, plan } = &preview;
+        if change.dry_run == DryRun::Server && plan.waits.is_none() {
+            validate_on_server(self.context, self.options, seen, &plan.steps).await?;
+        }
+        change.print_plan(preview)
     }
-    // The new size is written first, so detect conflicts with other field managers before that.
-    let budget = plan
-        .steps
-        .iter()
-        .find(|step| matches!(step, Step::Budget { .. }))
-        .cloned();
-    let tried = validate_on_server(context, options, &seen, &desired, budget.as_slice()).await;
-    tried.or_else(|fault| fault.is_transient().then_some(()).ok_or(fault))?;
-    let drive = drive(context, options, &desired);
-    let lease = drive.acquire_lease(&aim(goal), FenceScope::All).await?;
-    let work = async {
-        guard
-            .recheck_deletions(&seen, &plan.steps, &aim(goal))
-            .await?;
-        let result = Box::pin(drive.run(&lease)).await?;
-        finish(context, &lease, result).await.map(Some)
-    };
-    lease.abandon_on_error(Box::pin(work)).await
+
+    async fn prepare(&self, Preview { seen, plan }: &Preview) -> Result<(), Error> {
+        let Self { context, options } = *self;
+        if plan.steps.iter().any(|step| step.is_destructive(seen)) {
+            confirm(context, options, seen, &plan.steps)?;
+        }
+        // New servers need valid certificates that have their names.
+        if let Some(current) = seen.ensemble() {
+            required_secrets::ensure_certificates(context, &resize(options.goal)(current)).await?;
+            // Only a new pod depends on the Secret of `--tls-secret`.
+            let mut mounted = current.clone();
+            let has_pod = |id| seen.members.get(id).is_some_and(|it| it.pod.is_some());
+            if options.goal.roles().keys().all(has_pod) {
+                mounted.security.tls_secret = None;
+            }
+            required_secrets::require_mountable(context, Some(&mounted)).await?;
+        }
+        // The new size is written first, so detect conflicts with other field managers before that.
+        let mut steps = plan.steps.iter();
+        let budget = steps.find(|it| matches!(it, Step::Budget { .. })).cloned();
+        match validate_on_server(context, options, seen, budget.as_slice()).await {
+            Err(fault) if !fault.is_transient() => Err(fault.into()),
+            _ => Ok(()),
+        }
+    }
+
+    /// Ends by marking the disks with the current voters.
+    async fn perform(
+        &self,
+        change: &Change<'_>,
+        lease: &ChangeLease<'_>,
+        Preview { seen, plan }: &Preview,
+    ) -> Result<DriveResult, Error> {
+        let Change { guard, goal, .. } = change;
+        guard.recheck_deletions(seen, &plan.steps, goal).await?;
+        let mut result = change.drive.run(lease).await?;
+        result.seen = quorum_wait::seal(self.context, &result.seen).await?;
+        Ok(result)
+    }
 }
 
 /// The servers of an interrupted run already have their StatefulSets, and do not count again.
@@ -253,26 +278,6 @@ fn resize(goal: Goal) -> impl Fn(&Ensemble) -> Ensemble {
     move |current| current.scaled(goal.voters, goal.observers)
 }
 
-fn drive<'a>(
-    context: &'a Context<'a>,
-    options: &'a ScaleOptions,
-    desired: &'a dyn Fn(&Ensemble) -> Ensemble,
-) -> Drive<'a> {
-    Drive {
-        context,
-        name: &options.name,
-        attempt: Attempt::members(),
-        next: Box::new(move |seen, run| scale::next(options.goal, seen, run)),
-        desired,
-        apply_options: ApplyOptions {
-            force: options.force_conflicts,
-            ..ApplyOptions::default()
-        },
-        timeout: options.timeout,
-        output: &options.output,
-    }
-}
-
 /// The change that the lease announces.
 pub(crate) fn aim(goal: Goal) -> ChangeGoal {
     ChangeGoal {
@@ -321,32 +326,14 @@ fn check_current(options: &ScaleOptions, seen: &Observed) -> Result<(), Error> {
     }
 }
 
-/// Shows the steps; with `server`, has the API server check the objects that would be created.
-async fn dry_run(
-    context: &Context<'_>,
-    options: &ScaleOptions,
-    seen: &Observed,
-    desired: &impl Fn(&Ensemble) -> Ensemble,
-    plan: Plan,
-) -> Result<(), Error> {
-    let steps = require_complete_plan(context, seen, plan)?;
-    if options.dry_run == DryRun::Server {
-        validate_on_server(context, options, seen, desired, &steps).await?;
-    }
-    let what = ("scaled", options.dry_run);
-    print_dry_run(context, &options.output, seen, steps, what)?;
-    Ok(())
-}
-
 /// Validates the steps' objects with a server-side dry run.
 async fn validate_on_server(
     context: &Context<'_>,
     options: &ScaleOptions,
     seen: &Observed,
-    desired: &impl Fn(&Ensemble) -> Ensemble,
     steps: &[Step],
 ) -> Result<(), Fault> {
-    let Some(wished) = seen.ensemble().map(desired) else {
+    let Some(wished) = seen.ensemble().map(resize(options.goal)) else {
         return Ok(());
     };
     let (cluster, apply_options) = (
@@ -394,21 +381,6 @@ fn confirm(
         options.name, context.cluster.namespace, context.cluster.context
     );
     context.confirm(&question, "changed")
-}
-
-/// Marks the disks with the current voters, and releases the lease.
-async fn finish(
-    context: &Context<'_>,
-    lease: &ChangeLease<'_>,
-    mut result: DriveResult,
-) -> Result<DriveResult, Error> {
-    result.seen = quorum_wait::seal(context, &result.seen).await?;
-    lease.release_and_update(&mut result.seen).await?;
-    // The new Services have addresses now.
-    if let Some(scaled) = result.seen.ensemble() {
-        required_secrets::ensure_certificates(context, scaled).await?;
-    }
-    Ok(result)
 }
 
 /// Explains how to delete the retained disks of removed servers.

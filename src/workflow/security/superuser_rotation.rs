@@ -3,25 +3,25 @@
 //! A server reads the password's digest only when it starts. The identity keeps the previous
 //! password until every server has accepted the new one, and until then sessions send both.
 
+use std::cell::Cell;
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
 use secrecy::SecretString;
 
-use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::engine::driver::Drive;
+use crate::engine::driver::DriveResult;
 use crate::engine::id_generation::new_password;
+use crate::engine::lease::ChangeLease;
 use crate::engine::plan_output::require_complete_plan;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::RUN_AGAIN;
-use crate::engine::rolling_flags::RollingFlags;
 use crate::engine::rolling_flags::warn_of_outage;
-use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
@@ -38,11 +38,11 @@ use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records::IdentityRecords;
 use crate::plan::guard::restarts;
 use crate::plan::rolling::restart;
+use crate::plan::step::Step;
 use crate::poll::cancellation::interruptible;
-use crate::ui::Format;
-use crate::workflow::guard::Guard;
-use crate::workflow::guard::verdict::Route;
-use crate::workflow::pod_admission;
+use crate::workflow::change::Change;
+use crate::workflow::change::Phases;
+use crate::workflow::change::Preview;
 use crate::workflow::security::acl_rewrite;
 use crate::workflow::security::required_secrets;
 use crate::zookeeper::acl_edit::AclEdit;
@@ -59,66 +59,27 @@ pub(crate) async fn rotate(
     timeout: Duration,
     dry_run: DryRun,
 ) -> Result<(), Error> {
-    let (cluster, name) = (context.cluster, &seen.name);
+    let name = &seen.name;
     required_secrets::require_restartable(context, seen).await?;
-    let goal = ChangeGoal::superuser_rotation();
-    let drive = Drive {
-        context,
-        name,
-        attempt: Attempt {
-            action: "change the superuser's password of",
-            stuck_hint: RUN_AGAIN.to_owned(),
-            resume_hint: RUN_AGAIN.to_owned(),
-        },
-        next: Box::new(|seen, run| restart::next(&restart::Targets::All, seen, run)),
-        desired: &Ensemble::clone,
-        apply_options: ApplyOptions::default(),
-        timeout,
-        output: &Format::Table,
-    };
-    let (_, plan) = drive.preview(&goal, seen).await?;
-    let guard = Guard::new(context, drive.attempt.action, Route::Pending);
-    guard.check_steps(seen, &plan.steps, &goal).await?;
-    let how = RollingFlags::with_timeout(timeout).with_dry_run(dry_run);
-    let foreseen = restarts(seen.members.keys());
-    pod_admission::check_unchanged(context, seen, &plan.steps, &foreseen, &how).await?;
-    warn_of_outage(context, seen, &plan.steps);
-    if dry_run != DryRun::None {
-        let restarts = require_complete_plan(context, seen, plan)?;
-        let mut lines = vec![write_step(name)];
-        lines.extend(restarts.iter().map(ToString::to_string));
-        lines.push(ACL_STEP.to_owned());
-        context.ui.data(&(lines.join("\n") + "\n"))?;
-        context
-            .ui
-            .status(&format!("nothing was changed{}", dry_run.suffix()));
-        return Ok(());
-    }
+    let attempt = Attempt::of("change the superuser's password of");
+    let drive = Drive::new(context, name, attempt, timeout, |seen, run| {
+        restart::next(&restart::Targets::All, seen, run)
+    });
+    let goal = (ChangeGoal::superuser_rotation(), FenceScope::Servers);
+    let change = Change::new(drive, goal, dry_run, "restarted");
+    let (rotation, mut seen) = (Rotation::default(), seen.clone());
     for _ in 0..RESTARTS {
-        let lease = drive.acquire_lease(&goal, FenceScope::Servers).await?;
-        let work = async {
-            let identity = begin(context, name).await?;
-            let result = Box::pin(guard.run(&drive, &lease)).await?;
-            let is_accepted = is_accepted_by_all(context, &result.seen, &identity).await?;
-            if is_accepted {
-                let walk = Box::pin(replace_in_acls(context, &result.seen, &identity));
-                interruptible(lease.hold_during(walk)).await?;
-                cluster
-                    .write_secret(
-                        Some(&identity),
-                        &with_values(&identity, &[(PREVIOUS_PASSWORD, None)]),
-                    )
-                    .await?;
-            }
-            lease.release().await.map(|()| is_accepted)
+        let Some(result) = change.run(&rotation, &seen).await? else {
+            return Ok(());
         };
-        if lease.abandon_on_error(Box::pin(work)).await? {
+        if rotation.is_accepted.get() {
             context.ui.status(&format!(
                 "every server accepts only the new password in Secret {}",
                 name.identity()
             ));
             return Ok(());
         }
+        seen = result.seen;
     }
     let text = format!(
         "not every server of ensemble {name} accepts the new password, so Secret {} keeps both",
@@ -127,6 +88,57 @@ pub(crate) async fn rotate(
     Err(Error::new(Kind::Cluster, text)
         .hint(context.in_namespace(&command!("kubectl zk status {}", name)))
         .hint(RUN_AGAIN))
+}
+
+#[derive(Default)]
+struct Rotation {
+    /// Whether every server has accepted the new password.
+    is_accepted: Cell<bool>,
+}
+
+impl Phases for Rotation {
+    fn foreseen(&self, preview: &Preview) -> Vec<Step> {
+        restarts(preview.seen.members.keys())
+    }
+
+    async fn dry_run(
+        &self,
+        change: &Change<'_>,
+        Preview { seen, plan }: Preview,
+    ) -> Result<(), Error> {
+        let context = change.drive.context;
+        warn_of_outage(context, &seen, &plan.steps);
+        let restarts = require_complete_plan(context, &seen, plan)?;
+        let mut lines = vec![write_step(&seen.name)];
+        lines.extend(restarts.iter().map(ToString::to_string));
+        lines.push(ACL_STEP.to_owned());
+        context.ui.data(&(lines.join("\n") + "\n"))?;
+        let suffix = change.dry_run.suffix();
+        context.ui.status(&format!("nothing was changed{suffix}"));
+        Ok(())
+    }
+
+    async fn perform(
+        &self,
+        change: &Change<'_>,
+        lease: &ChangeLease<'_>,
+        _: &Preview,
+    ) -> Result<DriveResult, Error> {
+        let context = change.drive.context;
+        let identity = begin(context, change.drive.name).await?;
+        let result = change.guard.run(&change.drive, lease).await?;
+        if is_accepted_by_all(context, &result.seen, &identity).await? {
+            let walk = Box::pin(replace_in_acls(context, &result.seen, &identity));
+            interruptible(lease.hold_during(walk)).await?;
+            let rotated = with_values(&identity, &[(PREVIOUS_PASSWORD, None)]);
+            context
+                .cluster
+                .write_secret(Some(&identity), &rotated)
+                .await?;
+            self.is_accepted.set(true);
+        }
+        Ok(result)
+    }
 }
 
 fn write_step(name: &EnsembleName) -> String {

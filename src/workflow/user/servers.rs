@@ -111,9 +111,8 @@ pub(super) async fn require_restartable(
     {
         return Ok(());
     }
-    let how = RollingFlags::with_timeout(change.timeout).with_dry_run(change.dry_run);
     let foreseen = restarts(&changes.templates);
-    pod_admission::check_unchanged(context, &seen, &plan.steps, &foreseen, &how).await
+    pod_admission::check_unchanged(context, &seen, &plan.steps, &foreseen, change.dry_run).await
 }
 
 /// Updates the servers to the users and the password revisions of the Secrets.
