@@ -9,7 +9,7 @@
 //! | `cli` | Parses the command line, and prints help and completions. |
 //! | `verbs` | The flags and output of each verb. No verb uses another. |
 //! | `workflow` | The procedures that verbs share: creating, updating, securing, restoring and adopting an ensemble, and changing its znodes. |
-//! | `backup` | Captures an ensemble's data, writes the archive, and reads data in any form. |
+//! | `archive` | Captures an ensemble's data, writes the archive, and reads data in any form. |
 //! | `engine` | Finds the ensemble, holds the change lease, drives a planner and waits for a quorum. |
 //! | `flags` | The flags that several verbs share. |
 //! | `error` | A command's error, with its hints and exit code. |
@@ -40,7 +40,7 @@
 //!
 //! CONTRIBUTING.md has a glossary.
 
-mod backup;
+mod archive;
 mod cli;
 mod cluster;
 mod engine;

@@ -1,6 +1,8 @@
 //! What the integration tests, the fuzzer and the benchmarks use. It is not a stable interface.
 
-pub use crate::backup::read_tree;
+pub(crate) mod schema;
+
+pub use crate::archive::read_tree;
 pub use crate::cli::Cli;
 pub use crate::cli::command;
 pub use crate::cli::offered;
@@ -29,6 +31,7 @@ pub use crate::health::rule::Rule;
 pub use crate::rights::requirement::IfDenied;
 pub use crate::rights::requirement::Need;
 pub use crate::rights::verb_spec::VerbSpec;
+pub use crate::testing::schema::schemas;
 pub use crate::ui::Capture;
 pub use crate::ui::Ui;
 pub use crate::ui::format::serialize::json;
@@ -37,7 +40,6 @@ pub use crate::ui::format::units::size;
 pub use crate::verbs::ALL;
 pub use crate::verbs::named;
 pub use crate::view::API_VERSION;
-pub use crate::view::schema::schemas;
 pub use crate::zookeeper::error::Code;
 pub use crate::zookeeper::error::SessionError;
 pub use crate::zookeeper::jute::Decoder;

@@ -11,7 +11,6 @@ pub(crate) mod log_json_and_excerpts;
 pub(crate) mod monitoring;
 mod next_step;
 pub(crate) mod preflight;
-pub(crate) mod schema;
 pub(crate) mod server_status;
 pub(crate) mod status;
 pub(crate) mod status_list;

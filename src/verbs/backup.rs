@@ -17,17 +17,17 @@ use std::path::Path;
 
 use jiff::Timestamp;
 
-use crate::backup::archive_writer::Backup;
-use crate::backup::capture::BackupCapture;
-use crate::backup::capture::past_tree::require_logged_digest;
-use crate::backup::capture::require_exact;
-use crate::backup::capture::require_leaders_digest;
-use crate::backup::data_doubts::DataDoubts;
-use crate::backup::destination::BackupDestination;
-use crate::backup::destination::Sink;
-use crate::backup::input_source::BackupSource;
-use crate::backup::manifest::Manifest;
-use crate::backup::server_logs::READ_LOGS_NEEDS;
+use crate::archive::archive_writer::Backup;
+use crate::archive::capture::BackupCapture;
+use crate::archive::capture::past_tree::require_logged_digest;
+use crate::archive::capture::require_exact;
+use crate::archive::capture::require_leaders_digest;
+use crate::archive::data_doubts::DataDoubts;
+use crate::archive::destination::BackupDestination;
+use crate::archive::destination::Sink;
+use crate::archive::input_source::BackupSource;
+use crate::archive::manifest::Manifest;
+use crate::archive::server_logs::READ_LOGS_NEEDS;
 use crate::cluster::Fault;
 use crate::engine::Context;
 use crate::engine::copied_job;

@@ -5,11 +5,11 @@ use std::time::Duration;
 use clap::Args;
 use jiff::Timestamp;
 
-use crate::backup::archive_writer::Backup;
-use crate::backup::capture::BackupCapture;
-use crate::backup::capture::require_leaders_digest;
-use crate::backup::saved_secrets;
-use crate::backup::saved_secrets::SavedSecrets;
+use crate::archive::archive_writer::Backup;
+use crate::archive::capture::BackupCapture;
+use crate::archive::capture::require_leaders_digest;
+use crate::archive::saved_secrets;
+use crate::archive::saved_secrets::SavedSecrets;
 use crate::cluster::Connection;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;

@@ -34,9 +34,9 @@ use crate::ui::Ui;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::permissions::CREATE_NEEDS;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::restore::new_ensemble;
 use crate::workflow::restore::step_report::StepReport;
-use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `create`.
 pub(crate) const VERB: VerbSpec = VerbSpec {

@@ -52,7 +52,7 @@ use crate::workflow::apply::permissions::SURVEY_NEEDS;
 use crate::workflow::apply::survey::Mode;
 use crate::workflow::apply::survey::Survey;
 use crate::workflow::apply::targets;
-use crate::workflow::security::required_secrets;
+use crate::workflow::credentials::required_secrets;
 
 /// Examples and required permissions of `diff`.
 pub(crate) const VERB: VerbSpec = VerbSpec {

@@ -43,9 +43,9 @@ use crate::verbs::repair::diverged_data::DataRepair;
 use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
 use crate::workflow::change::Preview;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::restore::in_place::InPlaceRestore;
 use crate::workflow::restore::step_report::StepReport;
-use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `repair`.
 pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {

@@ -53,9 +53,9 @@ use crate::rights::verb_spec::STEP_FORMATS;
 use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
 use crate::workflow::change::Preview;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::reused_directory::require_empty_start;
 use crate::workflow::saved_tree::TreeSaver;
-use crate::workflow::security::required_secrets;
 
 /// Examples and required permissions of `replace`.
 pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {

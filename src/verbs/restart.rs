@@ -39,7 +39,7 @@ use crate::rights::verb_spec::STEP_FORMATS;
 use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
 use crate::workflow::change::Preview;
-use crate::workflow::security::required_secrets;
+use crate::workflow::credentials::required_secrets;
 
 /// Examples and required permissions of `restart`.
 pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::backup::input_source::BackupSource;
+use crate::archive::input_source::BackupSource;
 use crate::cluster::change::delete::Kind as Of;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;

@@ -37,8 +37,8 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::view::users::UserList;
 use crate::view::users::UserView;
+use crate::workflow::credentials::superuser_rotation;
 use crate::workflow::permissions::USER_NEEDS;
-use crate::workflow::security::superuser_rotation;
 use crate::workflow::user;
 use crate::workflow::user::account::UserChange;
 

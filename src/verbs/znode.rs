@@ -16,7 +16,7 @@ use clap::Args;
 use clap::Subcommand;
 use futures::FutureExt as _;
 
-use crate::backup::server_logs::READ_LOGS_NEEDS;
+use crate::archive::server_logs::READ_LOGS_NEEDS;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::member_lookup;

@@ -31,7 +31,7 @@ use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::reserve_name::reserve;
 use crate::workflow::create::restored_disk_checks::require_restored_uuid;
 use crate::workflow::create::resume_checks::require_sealed_and_idle;
-use crate::workflow::security::required_secrets;
+use crate::workflow::credentials::required_secrets;
 
 pub(super) mod admission;
 mod apply;

@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::backup::capture::BackupCapture;
-use crate::backup::destination::BackupDestination;
-use crate::backup::destination::DestinationOptions;
-use crate::backup::file_name;
-use crate::backup::manifest::Manifest;
-use crate::backup::reader::Dataset;
+use crate::archive::capture::BackupCapture;
+use crate::archive::destination::BackupDestination;
+use crate::archive::destination::DestinationOptions;
+use crate::archive::file_name;
+use crate::archive::manifest::Manifest;
+use crate::archive::reader::Dataset;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;

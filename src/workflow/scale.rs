@@ -41,11 +41,11 @@ use crate::ui::PromptError;
 use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
 use crate::workflow::change::Preview;
+use crate::workflow::credentials::certificate_checks;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::new_server_quota;
-use crate::workflow::security::certificate_checks;
-use crate::workflow::security::required_secrets;
 
 /// The size to reach, and how.
 pub(crate) struct ScaleOptions {

@@ -29,7 +29,7 @@ const LAYERS: &[&[&str]] = &[
     &["error"],
     &["flags"],
     &["engine"],
-    &["backup"],
+    &["archive"],
     &["workflow"],
     &["verbs"],
     &["cli"],

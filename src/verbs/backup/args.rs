@@ -10,10 +10,10 @@ use clap::Args;
 use clap::Subcommand;
 use clap::ValueHint;
 
-use crate::backup::compression::Compression;
-use crate::backup::destination::DestinationOptions;
-use crate::backup::encryption::Recipients;
-use crate::backup::input_source::BackupSource;
+use crate::archive::compression::Compression;
+use crate::archive::destination::DestinationOptions;
+use crate::archive::encryption::Recipients;
+use crate::archive::input_source::BackupSource;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::moment::RequestedMoment;

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::backup::capture::BackupCapture;
-use crate::backup::input_source::BackupSource;
-use crate::backup::tree_diff::TreeDiff;
+use crate::archive::capture::BackupCapture;
+use crate::archive::input_source::BackupSource;
+use crate::archive::tree_diff::TreeDiff;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;

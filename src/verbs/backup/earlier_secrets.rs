@@ -6,11 +6,11 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::backup::destination::BackupDestination;
-use crate::backup::file_name::EncryptedName;
-use crate::backup::format_detection::Format;
-use crate::backup::manifest::Manifest;
-use crate::backup::secret_index;
+use crate::archive::destination::BackupDestination;
+use crate::archive::file_name::EncryptedName;
+use crate::archive::format_detection::Format;
+use crate::archive::manifest::Manifest;
+use crate::archive::secret_index;
 use crate::cluster::bucket::BucketError;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;

@@ -4,10 +4,10 @@ use std::path::Path;
 
 use jiff::Timestamp;
 
-use crate::backup::archive_writer;
-use crate::backup::destination::BackupDestination;
-use crate::backup::file_name;
-use crate::backup::secret_index;
+use crate::archive::archive_writer;
+use crate::archive::destination::BackupDestination;
+use crate::archive::file_name;
+use crate::archive::secret_index;
 use crate::cluster::bucket::BucketError;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;

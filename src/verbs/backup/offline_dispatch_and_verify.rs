@@ -1,8 +1,8 @@
 //! Dispatches the `backup` subcommands that need no cluster, and implements `verify`.
 
-use crate::backup::input_source::BackupSource;
-use crate::backup::manifest::Manifest;
-use crate::backup::reader;
+use crate::archive::input_source::BackupSource;
+use crate::archive::manifest::Manifest;
+use crate::archive::reader;
 use crate::cluster::Fault;
 use crate::engine::invocation::Invocation;
 use crate::error::Error;

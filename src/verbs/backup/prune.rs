@@ -7,16 +7,16 @@ use std::num::NonZeroU32;
 
 use jiff::Timestamp;
 
-use crate::backup::archive_writer;
-use crate::backup::checksum;
-use crate::backup::destination::BackupDestination;
-use crate::backup::destination::Sink;
-use crate::backup::file_name::EncryptedName;
-use crate::backup::file_name::is_generated;
-use crate::backup::input_source::BackupSource;
-use crate::backup::input_source::fetch;
-use crate::backup::manifest::Manifest;
-use crate::backup::reader::Dataset;
+use crate::archive::archive_writer;
+use crate::archive::checksum;
+use crate::archive::destination::BackupDestination;
+use crate::archive::destination::Sink;
+use crate::archive::file_name::EncryptedName;
+use crate::archive::file_name::is_generated;
+use crate::archive::input_source::BackupSource;
+use crate::archive::input_source::fetch;
+use crate::archive::manifest::Manifest;
+use crate::archive::reader::Dataset;
 use crate::cluster::bucket::BucketError;
 use crate::error::Error;
 use crate::error::Kind;

@@ -2,7 +2,7 @@
 
 use clap::ValueEnum as _;
 
-use crate::backup::encryption::Recipients;
+use crate::archive::encryption::Recipients;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup_schedule::ScheduleFlags;

@@ -6,10 +6,10 @@ use std::io::Seek as _;
 
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::backup::archive_writer::Backup;
-use crate::backup::manifest::Manifest;
-use crate::backup::saved_secrets;
-use crate::backup::saved_secrets::SavedSecrets;
+use crate::archive::archive_writer::Backup;
+use crate::archive::manifest::Manifest;
+use crate::archive::saved_secrets;
+use crate::archive::saved_secrets::SavedSecrets;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;

@@ -3,9 +3,9 @@
 
 use std::collections::HashMap;
 
-use crate::backup::input_source::BackupSource;
-use crate::backup::manifest::Manifest;
-use crate::backup::reader;
+use crate::archive::input_source::BackupSource;
+use crate::archive::manifest::Manifest;
+use crate::archive::reader;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;

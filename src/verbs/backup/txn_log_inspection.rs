@@ -5,10 +5,10 @@ use std::io::Read;
 
 use jiff::Timestamp;
 
-use crate::backup::compression::decompress;
-use crate::backup::format_detection::Format;
-use crate::backup::input_source::BackupSource;
-use crate::backup::read_error::ReadError;
+use crate::archive::compression::decompress;
+use crate::archive::format_detection::Format;
+use crate::archive::input_source::BackupSource;
+use crate::archive::read_error::ReadError;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Ui;

@@ -11,7 +11,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
 use crate::verbs::connection_string::ConnectionStringArgs;
-use crate::workflow::security::certificate_checks;
+use crate::workflow::credentials::certificate_checks;
 
 /// What the readable Secrets tell about the client's connection.
 #[derive(Default)]

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::backup::input_source::BackupSource;
-use crate::backup::tree_diff::TreeDiff;
+use crate::archive::input_source::BackupSource;
+use crate::archive::tree_diff::TreeDiff;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::four_letter::require_probe_permission;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::collections::HashSet;
 
-use crate::backup::tree_diff::Tree;
+use crate::archive::tree_diff::Tree;
 use crate::ensemble::ServerId;
 use crate::error::Error;
 use crate::ui::Ui;

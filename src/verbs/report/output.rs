@@ -8,9 +8,9 @@ use std::path::PathBuf;
 
 use regex::bytes::Regex;
 
-use crate::backup::compression::decompress;
-use crate::backup::format_detection;
-use crate::backup::format_detection::Format;
+use crate::archive::compression::decompress;
+use crate::archive::format_detection;
+use crate::archive::format_detection::Format;
 use crate::engine::output_path_checks;
 use crate::engine::output_path_checks::OutputKind;
 use crate::error::Error;

@@ -24,11 +24,11 @@ use crate::flags::security::user_name;
 use crate::flags::value_parsers;
 use crate::manifest::client_secret;
 use crate::ui::format::serialize;
-use crate::workflow::security::certificate_checks;
-use crate::workflow::security::client_files::ClientFiles;
-use crate::workflow::security::client_files::existing_secret;
-use crate::workflow::security::client_files::require_authority;
-use crate::workflow::security::client_files::write_secret;
+use crate::workflow::credentials::certificate_checks;
+use crate::workflow::credentials::client_files::ClientFiles;
+use crate::workflow::credentials::client_files::existing_secret;
+use crate::workflow::credentials::client_files::require_authority;
+use crate::workflow::credentials::client_files::write_secret;
 use crate::zookeeper::acl_edit::x509_id;
 
 /// Issue a client certificate, for the ACL identity x509:CN=USER

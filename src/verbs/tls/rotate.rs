@@ -25,9 +25,9 @@ use crate::plan::incident::secrets::restore_command;
 use crate::verbs::tls::client_renewal::ClientRenewal;
 use crate::view::steps::StepView;
 use crate::view::steps::StepsView;
-use crate::workflow::security::certificate_checks;
-use crate::workflow::security::certificate_rotation;
-use crate::workflow::security::certificate_rotation::CertificateRun;
+use crate::workflow::credentials::certificate_checks;
+use crate::workflow::credentials::certificate_rotation;
+use crate::workflow::credentials::certificate_rotation::CertificateRun;
 
 /// Replace the servers' certificates, without a restart
 ///

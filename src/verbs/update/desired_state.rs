@@ -12,7 +12,7 @@ use crate::error::Kind;
 use crate::flags::apply_to_intent::apply_update;
 use crate::flags::create::UpdateFlags;
 use crate::verbs::update::args::UpdateArgs;
-use crate::workflow::security::required_secrets::with_current_users;
+use crate::workflow::credentials::required_secrets::with_current_users;
 use crate::workflow::update::undo::on_present_disks;
 use crate::workflow::update::undo::previous_intent;
 

@@ -1,13 +1,13 @@
 //! `znode history`: lists the logged changes in a subtree, and prints the command that undoes an incident.
 
-use crate::backup::server_logs::ServerLogs;
-use crate::backup::server_logs::Start;
-use crate::backup::server_logs::copy_hints;
-use crate::backup::server_logs::past_moment;
-use crate::backup::server_logs::unavailable;
-use crate::backup::timeline::Sequence;
-use crate::backup::timeline::Timeline;
-use crate::backup::timeline::TimelineError;
+use crate::archive::server_logs::ServerLogs;
+use crate::archive::server_logs::Start;
+use crate::archive::server_logs::copy_hints;
+use crate::archive::server_logs::past_moment;
+use crate::archive::server_logs::unavailable;
+use crate::archive::timeline::Sequence;
+use crate::archive::timeline::Timeline;
+use crate::archive::timeline::TimelineError;
 use crate::engine::Context;
 use crate::engine::member_lookup;
 use crate::engine::plan_output::print_view;

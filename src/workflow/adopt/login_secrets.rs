@@ -9,7 +9,7 @@ use crate::error::Kind;
 use crate::manifest::adoption::servers::quorum_login_secret;
 use crate::manifest::credential_secrets;
 use crate::plan::adopt::source_logins::SourceLogins;
-use crate::workflow::security::required_secrets;
+use crate::workflow::credentials::required_secrets;
 
 fn secrets(logins: &SourceLogins, ensemble: &Ensemble) -> Vec<Secret> {
     let users = logins

@@ -51,9 +51,9 @@ use crate::workflow::adopt::inspection::inspect;
 use crate::workflow::adopt::login_secrets;
 use crate::workflow::adopt::options::AdoptOptions;
 use crate::workflow::create::admission;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard;
 use crate::workflow::restore::settings_for_data::require_references;
-use crate::workflow::security::required_secrets;
 
 /// The result of the preflight for a source that can be adopted.
 pub(super) struct Prepared {

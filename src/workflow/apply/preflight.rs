@@ -36,8 +36,8 @@ use crate::workflow::apply::options::Bootstrap;
 use crate::workflow::apply::repairs;
 use crate::workflow::apply::survey::Survey;
 use crate::workflow::create;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::scale;
-use crate::workflow::security::required_secrets;
 use crate::workflow::update;
 use crate::workflow::user::connected;
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::batch::v1::CronJob;
 
-use crate::backup::encryption::Recipients;
+use crate::archive::encryption::Recipients;
 use crate::cluster::Env;
 use crate::cluster::change::backup_schedule::OBJECT_COUNT;
 use crate::engine::Context;

@@ -19,7 +19,7 @@ use crate::ensemble::declaration::Declaration;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::user_records;
-use crate::workflow::security::acl_rewrite;
+use crate::workflow::credentials::acl_rewrite;
 use crate::workflow::user::paths;
 use crate::workflow::user::paths::PathAcls;
 use crate::zookeeper::acl_edit;

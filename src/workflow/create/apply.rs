@@ -21,7 +21,7 @@ use crate::flags::dry_run::DryRun;
 use crate::workflow::backup_schedule;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::reserve_name::Reservation;
-use crate::workflow::security::required_secrets;
+use crate::workflow::credentials::required_secrets;
 
 /// Creates the missing objects and prints the result. Returns the Unix time at which the servers'
 /// dependencies existed, or `None` if the lease was lost.

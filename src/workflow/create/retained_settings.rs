@@ -15,8 +15,8 @@ use crate::flags::create::EnsembleFlags;
 use crate::plan::guard::Evidence;
 use crate::plan::guard::Transition;
 use crate::plan::guard::review;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard;
-use crate::workflow::security::required_secrets;
 
 /// The annotation on the intent of an ensemble that has settings which its `create` did not name.
 /// The same command still matches that ensemble, so that it can be resumed and repeated.

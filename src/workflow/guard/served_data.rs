@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::backup::capture::BackupCapture;
-use crate::backup::input_source::BackupSource;
-use crate::backup::reader;
+use crate::archive::capture::BackupCapture;
+use crate::archive::input_source::BackupSource;
+use crate::archive::reader;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
 use crate::cluster::server::probe_options::Depth;

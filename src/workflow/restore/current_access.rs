@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::backup::manifest::Manifest;
-use crate::backup::saved_secrets::SavedSecrets;
+use crate::archive::manifest::Manifest;
+use crate::archive::saved_secrets::SavedSecrets;
 use crate::cluster::observe::known_users::UserSecrets;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -20,11 +20,11 @@ use crate::manifest::credential_secrets;
 use crate::manifest::user_records::digest_ids;
 use crate::observation::object_facts;
 use crate::workflow::backup_schedule;
+use crate::workflow::credentials::acl_rewrite::superuser_session;
 use crate::workflow::restore::access_notes::AccessNotes;
 use crate::workflow::restore::secret_choice::copy_of;
 use crate::workflow::restore::secret_choice::is_login;
 use crate::workflow::restore::secret_choice::is_user_name;
-use crate::workflow::security::acl_rewrite::superuser_session;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;

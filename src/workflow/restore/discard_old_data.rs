@@ -1,7 +1,7 @@
 //! `restore --discard`: deletes the pre-restore data from the first disk. Must not touch data that
 //! a server uses.
 
-use crate::backup::data_doubts::DataDoubts;
+use crate::archive::data_doubts::DataDoubts;
 use crate::cluster::Fault;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;

@@ -36,6 +36,7 @@ use crate::plan::restore::simulate::predict_steps;
 use crate::plan::restore::step::RestoreStep;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard;
 use crate::workflow::restore::current_access::CurrentAccess;
 use crate::workflow::restore::earlier_uuid;
@@ -50,7 +51,6 @@ use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::safety_backup;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
-use crate::workflow::security::required_secrets;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 
 /// The cleanup timeout. It is short because the user who interrupted the command is waiting.

@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::backup::archive_writer::Backup;
-use crate::backup::capture::BackupCapture;
-use crate::backup::server_logs::READ_LOGS_NEEDS;
-use crate::backup::server_logs::ServerLogs;
-use crate::backup::server_logs::Start;
-use crate::backup::server_logs::unavailable;
+use crate::archive::archive_writer::Backup;
+use crate::archive::capture::BackupCapture;
+use crate::archive::server_logs::READ_LOGS_NEEDS;
+use crate::archive::server_logs::ServerLogs;
+use crate::archive::server_logs::Start;
+use crate::archive::server_logs::unavailable;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::moment::Moment;

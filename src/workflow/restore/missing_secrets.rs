@@ -28,12 +28,12 @@ use crate::observation::object_facts;
 use crate::plan::certificates::CertificateAction;
 use crate::plan::certificates::CertificateStep;
 use crate::plan::certificates::ClientStep;
+use crate::workflow::credentials::certificate_issuer::secret_after;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::secret_choice::copy_of;
 use crate::workflow::restore::secret_choice::is_user_name;
 use crate::workflow::restore::secret_evidence;
 use crate::workflow::restore::secret_evidence::Evidence;
-use crate::workflow::security::certificate_issuer::secret_after;
 
 #[derive(Default)]
 pub(super) struct MissingSecrets {

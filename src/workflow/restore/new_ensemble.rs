@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use crate::backup::input_source::BackupSource;
+use crate::archive::input_source::BackupSource;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::engine::cluster_defaults::with_existing_defaults;
@@ -27,6 +27,7 @@ use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::permissions::CREATE_NEEDS;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::restore::first_disk;
 use crate::workflow::restore::new_credentials::NewCredentials;
 use crate::workflow::restore::preflight::check_can_start;
@@ -36,7 +37,6 @@ use crate::workflow::restore::secret_choice::Origin;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::settings_for_data::ExplicitSettings;
 use crate::workflow::restore::step_report::StepReport;
-use crate::workflow::security::required_secrets;
 
 /// Reads the backup of `create --from` and passes it to `restore_first_disk`.
 pub(crate) async fn from_file(

@@ -6,11 +6,11 @@ use std::path::PathBuf;
 
 use jiff::Timestamp;
 
-use crate::backup::format_detection::Format;
-use crate::backup::incomplete_data::Flaw;
-use crate::backup::input_source::BackupSource;
-use crate::backup::read_error::ReadError;
-use crate::backup::reader::Dataset;
+use crate::archive::format_detection::Format;
+use crate::archive::incomplete_data::Flaw;
+use crate::archive::input_source::BackupSource;
+use crate::archive::read_error::ReadError;
+use crate::archive::reader::Dataset;
 use crate::cluster::change::restore_disk::in_place_objects::RestoreObjects;
 use crate::engine::Context;
 use crate::engine::private_file;

@@ -1,6 +1,6 @@
 //! Says whose backup is about to be restored. Ensembles of one name can share a folder.
 
-use crate::backup::manifest::Manifest;
+use crate::archive::manifest::Manifest;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use futures::future::join_all;
 
-use crate::backup::manifest::Manifest;
+use crate::archive::manifest::Manifest;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::refusal_hints::create::create_refusal_error;

@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::backup::archive_writer::Backup;
-use crate::backup::capture::BackupCapture;
-use crate::backup::capture::require_exact;
-use crate::backup::capture::require_leaders_digest;
-use crate::backup::destination::BackupDestination;
-use crate::backup::destination::DestinationOptions;
+use crate::archive::archive_writer::Backup;
+use crate::archive::capture::BackupCapture;
+use crate::archive::capture::require_exact;
+use crate::archive::capture::require_leaders_digest;
+use crate::archive::destination::BackupDestination;
+use crate::archive::destination::DestinationOptions;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;

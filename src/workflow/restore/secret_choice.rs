@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::backup::saved_secrets::SavedSecrets;
+use crate::archive::saved_secrets::SavedSecrets;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::TrustDomain;

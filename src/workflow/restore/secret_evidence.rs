@@ -19,7 +19,7 @@ use crate::ensemble::observed::user_logins::AppliedPassword;
 use crate::manifest::credential_secrets;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
-use crate::workflow::security::acl_rewrite::REQUEST_TIMEOUT;
+use crate::workflow::credentials::acl_rewrite::REQUEST_TIMEOUT;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use crate::backup::input_source::BackupSource;
-use crate::backup::manifest::Manifest;
-use crate::backup::read_error::ReadError;
-use crate::backup::reader;
-use crate::backup::reader::Dataset;
+use crate::archive::input_source::BackupSource;
+use crate::archive::manifest::Manifest;
+use crate::archive::read_error::ReadError;
+use crate::archive::reader;
+use crate::archive::reader::Dataset;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::LoginPolicy;
 use crate::engine::Context;

@@ -1,15 +1,15 @@
 //! Keeps `restore --path` consistent with the change lease and the users' Secrets.
 
-use crate::backup::manifest::Manifest;
+use crate::archive::manifest::Manifest;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::workflow::credentials::acl_rewrite;
 use crate::workflow::restore::current_access::CurrentAccess;
 use crate::workflow::restore::helper_pod::RERUN_HINT;
-use crate::workflow::security::acl_rewrite;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_repair::Evidence;
 use crate::zookeeper::snapshot::acl_usage::AclUsage;

@@ -10,8 +10,8 @@ use crate::plan::guard::Transition;
 use crate::plan::guard::data::update_drops_foreign_source;
 use crate::plan::tls_migration::next_pass;
 use crate::ui::PromptError;
+use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard::Guard;
-use crate::workflow::security::required_secrets;
 use crate::workflow::update::options::UpdateOptions;
 
 /// Refuses an update that cannot work or would do harm. Returns the desired state of its first pass.

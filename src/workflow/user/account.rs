@@ -32,8 +32,8 @@ use crate::manifest::user_records;
 use crate::plan::user::SaslState;
 use crate::plan::user::UserRefusal;
 use crate::plan::user::UserState;
-use crate::workflow::security::acl_rewrite::superuser_session;
-use crate::workflow::security::required_secrets;
+use crate::workflow::credentials::acl_rewrite::superuser_session;
+use crate::workflow::credentials::required_secrets;
 
 /// Completes "cannot … ensemble zk".
 pub(super) const ACTION: &str = "change the users of";

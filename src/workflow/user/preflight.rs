@@ -20,7 +20,7 @@ use crate::plan::incident::secrets::restore_command;
 use crate::plan::user::UserRefusal;
 use crate::plan::user::UserState;
 use crate::plan::user::UserStep;
-use crate::workflow::security::acl_rewrite;
+use crate::workflow::credentials::acl_rewrite;
 use crate::workflow::user::account::Account;
 use crate::workflow::user::connected;
 use crate::zookeeper::acl_edit::AclEdit;

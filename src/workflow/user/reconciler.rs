@@ -28,7 +28,7 @@ use crate::manifest::credential_secrets::with_values;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::plan::user::UserStep;
 use crate::plan::user::next;
-use crate::workflow::security::acl_rewrite::superuser_session;
+use crate::workflow::credentials::acl_rewrite::superuser_session;
 use crate::workflow::user::account::ACTION;
 use crate::workflow::user::account::Account;
 use crate::workflow::user::account::UserChange;

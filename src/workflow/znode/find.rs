@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::backup::input_source::BackupSource;
+use crate::archive::input_source::BackupSource;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::flags::znode::FilterFlags;

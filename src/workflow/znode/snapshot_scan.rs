@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::backup::capture::BackupCapture;
-use crate::backup::input_source::BackupSource;
-use crate::backup::reader;
+use crate::archive::capture::BackupCapture;
+use crate::archive::input_source::BackupSource;
+use crate::archive::reader;
 use crate::cluster::server::access::ServerSession;
 use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;

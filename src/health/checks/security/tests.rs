@@ -16,11 +16,11 @@ use crate::health::rule_outcomes::Outcome;
 use crate::health::rule_outcomes::review;
 use crate::manifest::credential_secrets::required_names;
 use crate::plan::certificates::Rotation;
-use crate::workflow::security::certificate_issuer::Authority;
-use crate::workflow::security::certificate_rotation::simulate;
-use crate::workflow::security::tests::NOW;
-use crate::workflow::security::tests::handshake;
-use crate::workflow::security::tests::secrets_aged;
+use crate::workflow::credentials::certificate_issuer::Authority;
+use crate::workflow::credentials::certificate_rotation::simulate;
+use crate::workflow::credentials::tests::NOW;
+use crate::workflow::credentials::tests::handshake;
+use crate::workflow::credentials::tests::secrets_aged;
 
 fn settings(seen: &mut Observed) -> &mut SecuritySettings {
     let Intent::Known(ensemble) = &mut seen.intent else {
@@ -102,7 +102,7 @@ fn with_foreign(name: &str, days: i64) -> TlsSecrets {
     let mut secrets = secrets_aged(1);
     let (mut other, ensemble) = (
         secrets_aged(days),
-        crate::workflow::security::tests::ensemble(),
+        crate::workflow::credentials::tests::ensemble(),
     );
     other
         .required_names
