@@ -5,6 +5,7 @@ pub(crate) mod client_secret;
 pub(crate) mod config_maps;
 pub(crate) mod credential_secrets;
 pub(crate) mod disruption_budget;
+pub(crate) mod dns_records;
 mod env_escape;
 pub(crate) mod environment;
 mod helper_pods;

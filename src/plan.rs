@@ -6,6 +6,7 @@
 //! for `--dry-run`.
 
 pub(crate) mod adopt;
+pub(crate) mod adopt_step;
 pub(crate) mod apply;
 pub(crate) mod assumed_objects;
 pub(crate) mod certificates;
@@ -26,6 +27,7 @@ pub(crate) mod scheduling;
 pub(crate) mod simulate;
 pub(crate) mod step;
 pub(crate) mod tls_migration;
+pub(crate) mod unattended;
 pub(crate) mod user;
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! What the integration tests, the fuzzer and the benchmarks use. It is not a stable interface.
 
-pub(crate) mod schema;
+mod schema;
 
 pub use crate::archive::read_tree;
 pub use crate::cli::Cli;

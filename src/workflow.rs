@@ -4,9 +4,11 @@
 pub(crate) mod adopt;
 pub(crate) mod apply;
 pub(crate) mod backup_schedule;
+pub(crate) mod batched_writes;
 pub(crate) mod change;
 pub(crate) mod create;
 pub(crate) mod credentials;
+pub(crate) mod existing_znodes;
 pub(crate) mod guard;
 pub(crate) mod helper_admission;
 pub(crate) mod monitoring;

@@ -1,6 +1,5 @@
 //! The objects of an adoption, as a function of its record.
 
-pub(crate) mod dns_records;
 pub(crate) mod helm_release;
 pub(crate) mod inherited_names;
 pub(crate) mod network_policies;

@@ -14,7 +14,6 @@ pub(crate) mod simulate;
 pub(crate) mod source_defaults;
 pub(crate) mod source_logins;
 pub(crate) mod source_record;
-pub(crate) mod step;
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -34,7 +33,7 @@ use crate::ensemble::adoption::observed::OldServer;
 use crate::ensemble::adoption::observed::Serving;
 use crate::ensemble::adoption::source::SourceService;
 use crate::ensemble::zxid;
-use crate::plan::adopt::step::AdoptStep;
+use crate::plan::adopt_step::AdoptStep;
 
 /// The number of transactions by which a server in sync may trail its leader. The servers are not
 /// probed at the same instant.

@@ -3,16 +3,15 @@
 pub(crate) mod consent;
 pub(crate) mod force;
 pub(crate) mod grown_disks;
-pub(crate) mod hold;
 pub(crate) mod missing;
-pub(crate) mod ownership;
-pub(crate) mod unattended;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::announcement::Operation;
+use crate::plan::rolling::update::at_size_of;
+use crate::plan::unattended::ownership;
 
 /// One run of a workflow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -92,16 +91,6 @@ impl Condition {
                     && ownership::is_own(seen),
             lacks_quorum: seen.leader().is_none(),
         }
-    }
-}
-
-/// Returns `desired` with the servers of `current`, which is the goal of an update.
-pub(crate) fn at_size_of(current: &Ensemble, desired: &Ensemble) -> Ensemble {
-    Ensemble {
-        replicas: current.replicas,
-        observers: current.observers,
-        founders: current.founders,
-        ..desired.clone()
     }
 }
 

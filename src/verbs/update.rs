@@ -17,7 +17,7 @@ use crate::error::Exit;
 use crate::flags::security::protect;
 use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::check_release;
-use crate::plan::apply::unattended::WaitLimits;
+use crate::plan::unattended::WaitLimits;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;

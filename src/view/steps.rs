@@ -6,7 +6,7 @@ use serde::Serialize;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::Change;
-use crate::plan::adopt::step::AdoptStep;
+use crate::plan::adopt_step::AdoptStep;
 use crate::plan::certificates::CertificateStep;
 use crate::plan::certificates::ClientStep;
 use crate::plan::restore::step::RestoreStep;

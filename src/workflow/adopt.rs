@@ -56,7 +56,7 @@ use crate::observation::object_facts;
 use crate::plan::adopt::advice::next_steps::next_steps;
 use crate::plan::adopt::advice::preconditions::owner_deletion;
 use crate::plan::adopt::simulate;
-use crate::plan::adopt::step::AdoptStep;
+use crate::plan::adopt_step::AdoptStep;
 use crate::plan::conflict::Resolution;
 use crate::rights::requirement::IfDenied;
 use crate::ui::Format;

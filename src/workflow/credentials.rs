@@ -9,3 +9,4 @@ pub(crate) mod required_secrets;
 pub(crate) mod superuser_rotation;
 #[cfg(test)]
 pub(crate) mod tests;
+pub(crate) mod user_paths;

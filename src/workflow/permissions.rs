@@ -1,5 +1,12 @@
 //! The permissions of the workflows that change a running ensemble. A verb needs the union of those that it runs.
+//! One that could stop halfway first checks that the user has them.
 
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::suggestion::command;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::rights::first_resource_name;
 use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::LIST_OBJECTS;
 use crate::rights::groups::PROBE_SERVERS;
@@ -8,6 +15,7 @@ use crate::rights::groups::RESTART_PODS;
 use crate::rights::groups::needs;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
+use crate::rights::requirement::IfDenied;
 use crate::rights::requirement::NETWORK_POLICIES;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
@@ -222,3 +230,39 @@ pub(crate) const TLS_NEEDS: &[Need] = needs![
         )
     ]
 ];
+
+/// Fails if a permission is missing. `verbs` are those whose Role grants all of them.
+pub(crate) async fn require_permissions(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    needs: &[&[Need]],
+    verbs: &str,
+) -> Result<(), Error> {
+    let is_needed = |it: &Need| {
+        it.without == IfDenied::Fails
+            && (it.resource != NETWORK_POLICIES || ensemble.network_policy)
+    };
+    for need in needs.iter().copied().flatten().filter(|it| is_needed(it)) {
+        let on = need.group_and_resource();
+        if !context
+            .cluster
+            .may(
+                need.right,
+                on,
+                first_resource_name(&ensemble.name, need.right, on),
+            )
+            .await?
+        {
+            let role = context.in_namespace(&command!("kubectl zk rbac").args(verbs.split(' ')));
+            let error = Error::new(
+                Kind::Refused,
+                format!(
+                    "nothing was changed; this right is missing: {}",
+                    need.rule()
+                ),
+            );
+            return Err(error.hint(format!("this Role has all that it takes: {role}")));
+        }
+    }
+    Ok(())
+}

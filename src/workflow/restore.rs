@@ -1,12 +1,10 @@
 //! Restores data to a new ensemble, over an existing one (`in_place`), or in part (`subtree`).
 
 mod access_notes;
-pub(crate) mod batched_writes;
 mod current_access;
 pub(crate) mod discard_old_data;
 mod earlier_uuid;
 mod executor;
-pub(crate) mod existing_znodes;
 mod first_disk;
 mod helper_pod;
 pub(crate) mod in_place;

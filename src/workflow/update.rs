@@ -27,7 +27,7 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::hex;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::plan::apply::at_size_of;
+use crate::plan::rolling::update::at_size_of;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::workflow::change::Phases as _;

@@ -3,8 +3,7 @@
 pub(crate) mod account;
 mod acls;
 pub(crate) mod connected;
-pub(crate) mod paths;
-mod preflight;
+pub(crate) mod preflight;
 mod reconciler;
 mod servers;
 

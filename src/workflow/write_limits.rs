@@ -25,7 +25,7 @@ use crate::health::checks::quotas::raise_command;
 use crate::health::danger::HEAP_PER_DATA;
 use crate::health::danger::is_true;
 use crate::ui::format::units;
-use crate::workflow::restore::batched_writes::MAX_BATCH_BYTES;
+use crate::workflow::batched_writes::MAX_BATCH_BYTES;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::reply;

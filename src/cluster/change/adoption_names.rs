@@ -18,13 +18,6 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::ADOPTING;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::Phase;
-use crate::manifest::adoption::dns_records::DnsRecord;
-use crate::manifest::adoption::dns_records::SERVICE_NAME;
-use crate::manifest::adoption::dns_records::SKIP_MIRROR;
-use crate::manifest::adoption::dns_records::SLICE_MANAGER;
-use crate::manifest::adoption::dns_records::endpoint_slice;
-use crate::manifest::adoption::dns_records::endpoints;
-use crate::manifest::adoption::dns_records::slice_name;
 use crate::manifest::adoption::inherited_names::alias_service;
 use crate::manifest::adoption::inherited_names::closing_patch;
 use crate::manifest::adoption::inherited_names::mixed_service_patch;
@@ -34,6 +27,13 @@ use crate::manifest::adoption::inherited_names::restoring_patches;
 use crate::manifest::adoption::inherited_names::selector_of;
 use crate::manifest::adoption::inherited_names::service_patch;
 use crate::manifest::adoption::inherited_names::with_saved_selector;
+use crate::manifest::dns_records::DnsRecord;
+use crate::manifest::dns_records::SERVICE_NAME;
+use crate::manifest::dns_records::SKIP_MIRROR;
+use crate::manifest::dns_records::SLICE_MANAGER;
+use crate::manifest::dns_records::endpoint_slice;
+use crate::manifest::dns_records::endpoints;
+use crate::manifest::dns_records::slice_name;
 use crate::observation::object_facts;
 
 impl Cluster {

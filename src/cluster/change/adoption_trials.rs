@@ -10,11 +10,11 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Adoption;
-use crate::manifest::adoption::dns_records::DnsRecord;
-use crate::manifest::adoption::dns_records::endpoint_slice;
-use crate::manifest::adoption::dns_records::endpoints;
-use crate::manifest::adoption::dns_records::slice_name;
 use crate::manifest::adoption::trials::TRIAL;
+use crate::manifest::dns_records::DnsRecord;
+use crate::manifest::dns_records::endpoint_slice;
+use crate::manifest::dns_records::endpoints;
+use crate::manifest::dns_records::slice_name;
 
 impl Cluster {
     /// Publishes a record in the same ways as the old pods' names. Returns the reason if Endpoints

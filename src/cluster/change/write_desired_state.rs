@@ -23,8 +23,8 @@ use crate::ensemble::store;
 use crate::manifest::config_maps;
 use crate::manifest::identity_secret;
 use crate::observation::object_facts;
-use crate::plan::apply::hold;
-use crate::plan::apply::unattended::is_rollback_target;
+use crate::plan::unattended::hold;
+use crate::plan::unattended::is_rollback_target;
 
 /// The result of a compare-and-set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

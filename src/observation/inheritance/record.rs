@@ -28,7 +28,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::object_fields::object_name;
 use crate::ensemble::security::CLIENT;
-use crate::manifest::adoption::dns_records::SERVICE_NAME;
+use crate::manifest::dns_records::SERVICE_NAME;
 use crate::manifest::services::selects;
 use crate::observation::object_facts;
 

@@ -22,7 +22,7 @@ use crate::plan::adopt;
 use crate::plan::adopt::AdoptGoal;
 use crate::plan::adopt::AdoptNext;
 use crate::plan::adopt::AdoptRun;
-use crate::plan::adopt::step::AdoptStep;
+use crate::plan::adopt_step::AdoptStep;
 
 /// More steps than any adoption has.
 const MAX_STEPS: usize = 200;

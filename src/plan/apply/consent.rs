@@ -9,7 +9,7 @@ use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::notation::Consent;
 use crate::ensemble::settings::weakenings;
-use crate::plan::apply::ownership::is_own;
+use crate::plan::unattended::ownership::is_own;
 
 /// The value of a flag that names no object.
 pub(crate) const ANY: &str = "*";

@@ -254,5 +254,15 @@ fn apply(changes: &Changes, canaries: &CanaryPlan, seen: &Observed) -> Option<Ne
     })
 }
 
+/// Returns `desired` with the servers of `current`, which is the goal of an update.
+pub(crate) fn at_size_of(current: &Ensemble, desired: &Ensemble) -> Ensemble {
+    Ensemble {
+        replicas: current.replicas,
+        observers: current.observers,
+        founders: current.founders,
+        ..desired.clone()
+    }
+}
+
 #[cfg(test)]
 mod tests;

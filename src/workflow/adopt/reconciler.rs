@@ -38,7 +38,7 @@ use crate::error::Kind;
 use crate::plan::adopt;
 use crate::plan::adopt::AdoptNext;
 use crate::plan::adopt::AdoptRun;
-use crate::plan::adopt::step::AdoptStep;
+use crate::plan::adopt_step::AdoptStep;
 use crate::plan::step::Step;
 use crate::poll::Pace;
 use crate::ui::Progress;

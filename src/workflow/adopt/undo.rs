@@ -21,7 +21,7 @@ use crate::ensemble::adoption::Phase;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::adopt::SELECTOR_DELAY;
-use crate::plan::adopt::step::AdoptStep;
+use crate::plan::adopt_step::AdoptStep;
 use crate::poll;
 use crate::workflow::adopt::options::AdoptOptions;
 

@@ -26,7 +26,7 @@ use crate::flags::value_parsers::check_release;
 use crate::plan::apply::Stage;
 use crate::plan::apply::consent;
 use crate::plan::apply::consent::Risk;
-use crate::plan::apply::ownership::foreign_change;
+use crate::plan::unattended::ownership::foreign_change;
 use crate::ui::PromptError;
 use crate::workflow::apply::hold;
 use crate::workflow::apply::hold::way_to_enforce;

@@ -20,8 +20,8 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::user_records;
 use crate::workflow::credentials::acl_rewrite;
-use crate::workflow::user::paths;
-use crate::workflow::user::paths::PathAcls;
+use crate::workflow::credentials::user_paths;
+use crate::workflow::credentials::user_paths::PathAcls;
 use crate::zookeeper::acl_edit;
 use crate::zookeeper::message::stat_and_acl::Acl;
 
@@ -50,7 +50,7 @@ pub(super) async fn find<'a>(
             .iter()
             .filter_map(|it| Some((it.path()?, acls.get(it.path()?)?)))
         {
-            let mut is_due = !paths::has_entry(acl, user);
+            let mut is_due = !user_paths::has_entry(acl, user);
             let shares = |owner: &str| {
                 declaration.users.get(owner).map_or(inherits, |theirs| {
                     theirs.iter().any(|it| it.path() == Some(path))
@@ -60,7 +60,7 @@ pub(super) async fn find<'a>(
                 || planned
                     .iter()
                     .any(|it| it.is_new && it.user == *user && it.path == path);
-            let owners = acl.iter().filter_map(|it| paths::owner(it, users));
+            let owners = acl.iter().filter_map(|it| user_paths::owner(it, users));
             let owners: Vec<String> = owners
                 .filter(|it| it != user && (is_new || shares(it)))
                 .map(str::to_owned)
@@ -136,7 +136,7 @@ impl Share<'_> {
                 "give user {user} the permissions of the other users of {path}"
             ));
             let identities =
-                paths::identities(ensemble, user, &user_records::digest_ids(user, &secret));
+                user_paths::identities(ensemble, user, &user_records::digest_ids(user, &secret));
             let edit = |acl: &[Acl]| acl_edit::share(acl, &self.owners, user, &identities);
             match Box::pin(acl_rewrite::rewrite(context, seen, path, &edit)).await {
                 Err(error) if error.kind == Kind::Refused => {

@@ -42,18 +42,19 @@ use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
 use crate::observation::revival::Candidate;
 use crate::plan::apply::consent::Risk;
-use crate::plan::apply::ownership;
+use crate::plan::unattended::ownership;
 use crate::plan::user::SaslState;
 use crate::plan::user::UserState;
 use crate::plan::user::predict;
 use crate::workflow::apply::lookup::refusal;
 use crate::workflow::apply::shared_paths;
 use crate::workflow::apply::shared_paths::Shares;
+use crate::workflow::credentials::user_paths;
+use crate::workflow::credentials::user_paths::PathAcls;
 use crate::workflow::user;
 use crate::workflow::user::account::UserChange;
 use crate::workflow::user::account::require_username;
-use crate::workflow::user::paths;
-use crate::workflow::user::paths::PathAcls;
+use crate::workflow::user::preflight::require_no_lockout;
 
 /// Returns the users to create, to give a path to, and to delete, and the credentials that this would
 /// revive. Changes nothing. `is_applied` is whether this file has been applied in full.
@@ -294,7 +295,7 @@ pub(crate) async fn current(
     let (names, _) = existing_and_deleted(context, seen).await?;
     let mut users: BTreeMap<_, _> = names.into_iter().map(|it| (it, Vec::new())).collect();
     if let Some(ensemble) = seen.ensemble().filter(|_| !users.is_empty())
-        && let Err(error) = Box::pin(paths::find(context, seen, ensemble, &mut users)).await
+        && let Err(error) = Box::pin(user_paths::find(context, seen, ensemble, &mut users)).await
     {
         context
             .ui
@@ -520,7 +521,9 @@ impl<'a> Roster<'a> {
         let declared = self.declaration.users.values().flatten();
         let all: Vec<&str> = declared.filter_map(Chroot::path).collect();
         match self.seen {
-            Some(seen) if !all.is_empty() => Box::pin(paths::read_acls(context, seen, &all)).await,
+            Some(seen) if !all.is_empty() => {
+                Box::pin(user_paths::read_acls(context, seen, &all)).await
+            }
             _ => Ok(PathAcls::new()),
         }
     }
@@ -614,27 +617,27 @@ impl<'a> Roster<'a> {
         let Some((seen, (path, acl))) = self.seen.zip(existing) else {
             return Ok(true);
         };
-        if self.exists(user) && paths::is_granted(acl, user, ensemble) {
+        if self.exists(user) && user_paths::is_granted(acl, user, ensemble) {
             return Ok(false);
         }
         // `shared_paths` adds the user to the path of another.
-        if !paths::has_entry(acl, user)
+        if !user_paths::has_entry(acl, user)
             && acl
                 .iter()
-                .any(|it| paths::owner(it, &self.listed).is_some())
+                .any(|it| user_paths::owner(it, &self.listed).is_some())
         {
             return Ok(false);
         }
         // The user's own client may have created the znode first, or replaced its ACL. That must
         // not keep certificates from being renewed.
-        if self.secret(user).is_some() && !paths::has_entry(acl, user) {
-            paths::warn_of_foreign(context, ensemble, user, path);
+        if self.secret(user).is_some() && !user_paths::has_entry(acl, user) {
+            user_paths::warn_of_foreign(context, ensemble, user, path);
             return Ok(false);
         }
         let known = self
             .secret(user)
             .map(|it| user_records::digest_ids(user, it));
-        paths::require_no_lockout(context, seen, grant, acl, &known.unwrap_or_default()).await?;
+        require_no_lockout(context, seen, grant, acl, &known.unwrap_or_default()).await?;
         Ok(true)
     }
 }

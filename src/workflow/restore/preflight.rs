@@ -26,12 +26,9 @@ use crate::plan::create::start_resume_or_refuse::object_conflict;
 use crate::plan::incident::disks::before_stopping;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::restore::Refusal;
-use crate::rights::first_resource_name;
-use crate::rights::requirement::IfDenied;
-use crate::rights::requirement::NETWORK_POLICIES;
-use crate::rights::requirement::Need;
 use crate::view::backup_summary::describe_past;
 use crate::workflow::create::permissions::CREATE_NEEDS;
+use crate::workflow::permissions::require_permissions;
 use crate::workflow::restore::permissions::IN_PLACE_NEEDS;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::prompt_znode_counts;
@@ -322,42 +319,6 @@ pub(super) fn warn(context: &Context<'_>, seen: &Observed, action: &str, consequ
         "this {action} the data of ensemble {} in namespace {}, context {}:\n{consequences}",
         seen.name, seen.namespace, context.cluster.context
     ));
-}
-
-/// Fails if a permission is missing. `verbs` are those whose Role grants all of them.
-pub(crate) async fn require_permissions(
-    context: &Context<'_>,
-    ensemble: &Ensemble,
-    needs: &[&[Need]],
-    verbs: &str,
-) -> Result<(), Error> {
-    let is_needed = |it: &Need| {
-        it.without == IfDenied::Fails
-            && (it.resource != NETWORK_POLICIES || ensemble.network_policy)
-    };
-    for need in needs.iter().copied().flatten().filter(|it| is_needed(it)) {
-        let on = need.group_and_resource();
-        if !context
-            .cluster
-            .may(
-                need.right,
-                on,
-                first_resource_name(&ensemble.name, need.right, on),
-            )
-            .await?
-        {
-            let role = context.in_namespace(&command!("kubectl zk rbac").args(verbs.split(' ')));
-            let error = Error::new(
-                Kind::Refused,
-                format!(
-                    "nothing was changed; this right is missing: {}",
-                    need.rule()
-                ),
-            );
-            return Err(error.hint(format!("this Role has all that it takes: {role}")));
-        }
-    }
-    Ok(())
 }
 
 /// Checks for a dry run that the user may fill a new disk, and that its helper pod is admitted.

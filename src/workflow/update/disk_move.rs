@@ -37,7 +37,7 @@ use crate::rights::requirement::DISKS;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::required;
-use crate::workflow::restore::preflight::require_permissions;
+use crate::workflow::permissions::require_permissions;
 use crate::workflow::update::disk_trial;
 use crate::workflow::update::disk_trial::Trial;
 use crate::workflow::update::disk_trial::refusal;

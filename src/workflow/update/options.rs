@@ -7,7 +7,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
-use crate::plan::apply::unattended::WaitLimits;
+use crate::plan::unattended::WaitLimits;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission::MissingRights;
 

@@ -10,8 +10,8 @@ use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::plan::apply::unattended::WaitLimits;
 use crate::plan::guard::data::keys_kept_by_undo;
+use crate::plan::unattended::WaitLimits;
 use crate::workflow::update::options::UpdateOptions;
 
 /// Returns the previous intent with the current number of servers.

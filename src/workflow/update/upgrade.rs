@@ -9,7 +9,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::error::Error;
 use crate::plan::client_impact::OWN_POD;
-use crate::workflow::user::paths;
+use crate::workflow::credentials::user_paths;
 
 /// Closes the ACLs. It precedes the new settings, which record that the upgrade has begun.
 pub(super) async fn protect_znodes(
@@ -18,7 +18,7 @@ pub(super) async fn protect_znodes(
     desired: &Ensemble,
 ) -> Result<(), Error> {
     Box::pin(system_acls::close(context, seen)).await?;
-    Box::pin(paths::keep_all_occupied(context, seen, desired)).await
+    Box::pin(user_paths::keep_all_occupied(context, seen, desired)).await
 }
 
 /// Prints the command that admits only the namespaces of the connected clients. The update does not

@@ -3,8 +3,11 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::engine::Context;
 use crate::ensemble::Chroot;
+use crate::ensemble::Observed;
 use crate::ensemble::announcement::user_goal::UserAction;
+use crate::ensemble::announcement::user_goal::UserGoal;
 use crate::ensemble::formatting::count;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::user_logins::AppliedPassword;
@@ -21,9 +24,11 @@ use crate::plan::user::UserRefusal;
 use crate::plan::user::UserState;
 use crate::plan::user::UserStep;
 use crate::workflow::credentials::acl_rewrite;
+use crate::workflow::credentials::user_paths::foreign_path_error;
+use crate::workflow::credentials::user_paths::has_entry;
+use crate::workflow::credentials::user_paths::is_revoked;
 use crate::workflow::user::account::Account;
 use crate::workflow::user::connected;
-use crate::zookeeper::acl_edit::AclEdit;
 use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::user_acls::ids_ahead_of;
@@ -112,11 +117,6 @@ impl Survey {
         }
         !self.subtrees.is_empty()
     }
-}
-
-pub(super) fn is_revoked(entry: &Acl, user: &str) -> bool {
-    let revoke = AclEdit::Revoke { user };
-    revoke.apply(std::slice::from_ref(entry)).is_none()
 }
 
 /// Whether an entry admits the user with a password whose id is not among `known`.
@@ -249,13 +249,6 @@ fn warn_of_password(account: &Account<'_>) {
              reads as the start of a system property"
         ));
     }
-}
-
-pub(super) fn foreign_path_error(path: &str, user: &str) -> Error {
-    let text = format!(
-        "znode {path:?} exists and does not belong to user {user}, so a new ACL could lock its clients out"
-    );
-    Error::new(Kind::Refused, text)
 }
 
 async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> {
@@ -455,4 +448,40 @@ async fn warn_of_sasl_clients(account: &Account<'_>) {
         "to avoid an outage, create a second user with the same path, move the clients to it one \
          at a time, and then delete this user",
     );
+}
+
+/// Fails if granting an existing znode with this ACL could lock a client out. `known` are the digest
+/// ids of the passwords in the user's Secret.
+pub(crate) async fn require_no_lockout(
+    context: &Context<'_>,
+    seen: &Observed,
+    grant: &UserGoal,
+    acl: &[Acl],
+    known: &[String],
+) -> Result<(), Error> {
+    let (user, path) = (grant.user.as_str(), grant.path().unwrap_or("/"));
+    if !has_entry(acl, user) {
+        return Err(foreign_path_error(path, user).hint(
+            "choose another path, or remove it from the user's paths and let the application set \
+             its ACLs",
+        ));
+    }
+    let mut has_other = false;
+    let mut note = |_: &str, acl: &[Acl]| {
+        has_other |= acl.iter().any(|it| is_unexplained(it, user, known));
+    };
+    Box::pin(acl_rewrite::visit(context, seen, path, &mut note)).await?;
+    if !has_other {
+        return Ok(());
+    }
+    let secret = seen.name.user_secret(user);
+    let text = format!(
+        "ACLs in {path:?} admit user {user} with a password that is not in Secret {secret}, and its clients would be locked out"
+    );
+    let command = context.in_namespace(&grant.command(&seen.name));
+    Err(Error::new(Kind::Refused, text)
+        .hint(
+            "to keep that password, store it in the Secret with the keys `username` and `password`",
+        )
+        .hint(format!("to replace it: {command}")))
 }

@@ -10,12 +10,12 @@ use crate::ensemble::adoption::Phase;
 use crate::ensemble::adoption::tests::fixture::new_ensemble;
 use crate::ensemble::adoption::tests::fixture::record;
 use crate::ensemble::intent::labels;
-use crate::manifest::adoption::dns_records::endpoint_slice;
 use crate::manifest::adoption::inherited_names::alias_service;
 use crate::manifest::adoption::inherited_names::closing_patch;
 use crate::manifest::adoption::inherited_names::mixed_service_patch;
 use crate::manifest::adoption::inherited_names::moved_pod_names;
 use crate::manifest::adoption::inherited_names::service_patch;
+use crate::manifest::dns_records::endpoint_slice;
 
 fn live() -> Service {
     serde_json::from_value(json!({

@@ -14,7 +14,6 @@ use crate::plan::adopt;
 use crate::plan::adopt::AdoptNext;
 use crate::plan::adopt::AdoptRun;
 use crate::plan::adopt::ENDPOINT_DELAY;
-use crate::plan::adopt::step::AdoptStep;
 use crate::plan::adopt::tests::invariants;
 use crate::plan::adopt::tests::invariants::Verdict;
 use crate::plan::adopt::tests::model::Pod;
@@ -22,6 +21,7 @@ use crate::plan::adopt::tests::model::Server;
 use crate::plan::adopt::tests::model::Side;
 use crate::plan::adopt::tests::model::World;
 use crate::plan::adopt::tests::scenario::Scenario;
+use crate::plan::adopt_step::AdoptStep;
 
 /// What a run does next.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -13,10 +13,10 @@ use crate::plan::adopt;
 use crate::plan::adopt::AdoptNext;
 use crate::plan::adopt::inspection::Inspection;
 use crate::plan::adopt::source_record::initial_record;
-use crate::plan::adopt::step::AdoptStep;
 use crate::plan::adopt::tests::driver::State;
 use crate::plan::adopt::tests::model::Side;
 use crate::plan::adopt::tests::scenario::Scenario;
+use crate::plan::adopt_step::AdoptStep;
 
 fn decide(scenario: &Scenario, state: &State, change: impl Fn(&mut AdoptionState)) -> AdoptNext {
     let mut observed = state.world.observe(state.record.method);

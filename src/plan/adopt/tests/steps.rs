@@ -2,9 +2,9 @@
 
 use crate::ensemble::adoption::Method;
 use crate::plan::adopt::simulate::remaining_steps;
-use crate::plan::adopt::step::AdoptStep;
 use crate::plan::adopt::tests::driver::State;
 use crate::plan::adopt::tests::scenario::Scenario;
+use crate::plan::adopt_step::AdoptStep;
 
 fn steps_from(state: State, scenario: &Scenario) -> Vec<AdoptStep> {
     state

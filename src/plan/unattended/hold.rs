@@ -14,7 +14,7 @@ use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::ensemble::settings::servers::OBSERVERS;
 use crate::ensemble::settings::servers::REPLICAS;
 use crate::health::danger::is_true;
-use crate::plan::apply::ownership::is_own;
+use crate::plan::unattended::ownership::is_own;
 
 /// What turns a protection off in the JSON of `config`, `jvmFlags` or `podTemplate`.
 const PRIVILEGES: [&str; 9] = [

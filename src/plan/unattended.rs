@@ -1,5 +1,8 @@
 //! Decides when an update stops waiting for a server, and whether an unattended one is then reverted.
 
+pub(crate) mod hold;
+pub(crate) mod ownership;
+
 use std::collections::BTreeSet;
 
 use crate::ensemble::Ensemble;
@@ -8,13 +11,13 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Member;
 use crate::ensemble::observed::Pod;
-use crate::plan::apply::ownership::is_own;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::has_quorum_without;
 use crate::plan::rolling::unresponsive::is_loading;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
+use crate::plan::unattended::ownership::is_own;
 
 /// How long a pod may wait for a node, an image or a Secret. It leaves time to revert within six
 /// minutes.

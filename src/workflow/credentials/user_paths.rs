@@ -9,18 +9,14 @@ use crate::engine::Context;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::announcement::user_goal::UserGoal;
 use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::workflow::credentials::acl_rewrite;
 use crate::workflow::credentials::acl_rewrite::superuser_session;
 use crate::workflow::credentials::acl_rewrite::znode_error;
-use crate::workflow::user::preflight::foreign_path_error;
-use crate::workflow::user::preflight::is_revoked;
-use crate::workflow::user::preflight::is_unexplained;
 use crate::zookeeper::acl_audit::allows_anyone;
+use crate::zookeeper::acl_edit::AclEdit;
 use crate::zookeeper::acl_edit::names_user;
 use crate::zookeeper::acl_edit::x509_id;
 use crate::zookeeper::error::Code;
@@ -110,7 +106,7 @@ async fn read_acl(
 
 /// Adds a child with the path's ACL if anyone may delete the children of its parent. Otherwise they
 /// could replace the path with an open one whenever it is empty.
-pub(super) async fn keep_occupied(session: &mut ServerSession, path: &str) -> Result<(), Error> {
+pub(crate) async fn keep_occupied(session: &mut ServerSession, path: &str) -> Result<(), Error> {
     let parent = ZnodePath::from_server(path).parent().unwrap_or_default();
     let above = read_acl(session, parent.as_str()).await?;
     if !above.is_some_and(|(acl, _)| allows_anyone(&acl, Acl::DELETE)) {
@@ -155,42 +151,6 @@ pub(crate) async fn keep_all_occupied(
     }
     drop(session.close().await);
     Ok(())
-}
-
-/// Fails if granting an existing znode with this ACL could lock a client out. `known` are the digest
-/// ids of the passwords in the user's Secret.
-pub(crate) async fn require_no_lockout(
-    context: &Context<'_>,
-    seen: &Observed,
-    grant: &UserGoal,
-    acl: &[Acl],
-    known: &[String],
-) -> Result<(), Error> {
-    let (user, path) = (grant.user.as_str(), grant.path().unwrap_or("/"));
-    if !has_entry(acl, user) {
-        return Err(foreign_path_error(path, user).hint(
-            "choose another path, or remove it from the user's paths and let the application set \
-             its ACLs",
-        ));
-    }
-    let mut has_other = false;
-    let mut note = |_: &str, acl: &[Acl]| {
-        has_other |= acl.iter().any(|it| is_unexplained(it, user, known));
-    };
-    Box::pin(acl_rewrite::visit(context, seen, path, &mut note)).await?;
-    if !has_other {
-        return Ok(());
-    }
-    let secret = seen.name.user_secret(user);
-    let text = format!(
-        "ACLs in {path:?} admit user {user} with a password that is not in Secret {secret}, and its clients would be locked out"
-    );
-    let command = context.in_namespace(&grant.command(&seen.name));
-    Err(Error::new(Kind::Refused, text)
-        .hint(
-            "to keep that password, store it in the Secret with the keys `username` and `password`",
-        )
-        .hint(format!("to replace it: {command}")))
 }
 
 /// Adds the persistent znodes that belong to one of `users` alone. It searches only below the root
@@ -259,4 +219,16 @@ pub(crate) fn identities(
     all.extend(security.has_sasl().then(|| ("sasl", user.to_owned())));
     all.extend(security.tls.is_on().then(|| ("x509", x509_id(user))));
     all
+}
+
+pub(crate) fn is_revoked(entry: &Acl, user: &str) -> bool {
+    let revoke = AclEdit::Revoke { user };
+    revoke.apply(std::slice::from_ref(entry)).is_none()
+}
+
+pub(crate) fn foreign_path_error(path: &str, user: &str) -> Error {
+    let text = format!(
+        "znode {path:?} exists and does not belong to user {user}, so a new ACL could lock its clients out"
+    );
+    Error::new(Kind::Refused, text)
 }
