@@ -14,7 +14,6 @@ pub(crate) mod finding;
 pub(crate) mod impact;
 mod max_buffer;
 pub(crate) mod mean_latency;
-pub(crate) mod outage;
 pub(crate) mod resource_limits;
 pub(crate) mod rule;
 pub(crate) mod rule_outcomes;

@@ -18,6 +18,5 @@ pub(crate) mod object_facts;
 pub(crate) mod object_lists;
 pub(crate) mod object_summary;
 pub(crate) mod relabelled;
-pub(crate) mod revival;
 pub(crate) mod service_routes;
 pub(crate) mod third_party;

@@ -7,7 +7,6 @@
 
 pub(crate) mod adopt;
 pub(crate) mod adopt_step;
-pub(crate) mod apply;
 pub(crate) mod assumed_objects;
 pub(crate) mod certificates;
 pub(crate) mod client_impact;

@@ -2,6 +2,7 @@
 
 mod schema;
 
+pub use crate::apply::flags::ensemble_file::schema::ensemble_file_schema;
 pub use crate::archive::read_tree;
 pub use crate::cli::Cli;
 pub use crate::cli::command;
@@ -23,7 +24,6 @@ pub use crate::ensemble::diff::differences;
 pub use crate::error::Error;
 pub use crate::error::Exit;
 pub use crate::error::Kind;
-pub use crate::flags::ensemble_file_schema;
 pub use crate::flags::value_parsers::duration;
 pub use crate::health::checks::GROUPS;
 pub use crate::health::checks::all;

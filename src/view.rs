@@ -5,7 +5,6 @@ pub(crate) mod backup_contents;
 pub(crate) mod backup_summary;
 pub(crate) mod check;
 pub(crate) mod connection;
-pub(crate) mod diff;
 pub(crate) mod exec_json;
 pub(crate) mod log_json_and_excerpts;
 pub(crate) mod monitoring;

@@ -2,7 +2,6 @@
 //! workflow runs the checks and the planners.
 
 pub(crate) mod adopt;
-pub(crate) mod apply;
 pub(crate) mod backup_schedule;
 pub(crate) mod batched_writes;
 pub(crate) mod change;

@@ -67,7 +67,7 @@ fn unusable(why: String) -> Error {
 }
 
 /// Validates a pod template, or the one in a Pod or workload.
-pub(super) fn parse(mut document: Value) -> Result<PodTemplate, Error> {
+pub(crate) fn parse(mut document: Value) -> Result<PodTemplate, Error> {
     normalize(&mut document);
     let (template, mut wrong) = match embedded_template(&document).map_err(unusable)? {
         Some(template) => {

@@ -17,7 +17,7 @@ mod identity;
 pub(crate) mod init_limit;
 pub(crate) mod load;
 mod manual_ensemble;
-pub(super) mod membership;
+pub(crate) mod membership;
 mod passed_rule_values;
 mod peer_discovery;
 pub(crate) mod pending_changes;

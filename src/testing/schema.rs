@@ -6,11 +6,11 @@ use schemars::generate::SchemaSettings;
 use schemars::transform::RecursiveTransform;
 use serde_json::Value;
 
+use crate::apply::view::DiffView;
 use crate::view::backup_contents::ContentsView;
 use crate::view::backup_summary::BackupView;
 use crate::view::check::CheckView;
 use crate::view::connection::Connection;
-use crate::view::diff::DiffView;
 use crate::view::exec_json::AnswerList;
 use crate::view::log_json_and_excerpts::LogLine;
 use crate::view::preflight::PreflightView;

@@ -4,6 +4,13 @@ use std::path::PathBuf;
 
 use clap::Args;
 
+use crate::apply::flags::ensemble_file;
+use crate::apply::flags::ensemble_file::EnsembleFile;
+use crate::apply::workflow::options::ApplyFlags;
+use crate::apply::workflow::outcome;
+use crate::apply::workflow::permissions::APPLY_NEEDS;
+use crate::apply::workflow::rounds;
+use crate::apply::workflow::targets;
 use crate::cluster::api_client::env::Env;
 use crate::engine::Context;
 use crate::engine::copied_job;
@@ -17,18 +24,11 @@ use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::ensemble_file;
-use crate::flags::ensemble_file::EnsembleFile;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::view::steps::StepsView;
-use crate::workflow::apply::options::ApplyFlags;
-use crate::workflow::apply::outcome;
-use crate::workflow::apply::permissions::APPLY_NEEDS;
-use crate::workflow::apply::rounds;
-use crate::workflow::apply::targets;
 
 /// The environment variable that the chart sets to the ensemble's name. Hints then name its values.
 const CHART_VARIABLE: &str = "KUBECTL_ZK_CHART";

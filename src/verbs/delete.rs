@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::apply::workflow::monitoring::leftovers_hint;
 use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -50,7 +51,6 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
-use crate::workflow::apply::monitoring::leftovers_hint;
 
 /// Examples and required permissions of `delete`. Permissions are listed in request order.
 pub(crate) const VERB: VerbSpec = VerbSpec {

@@ -6,6 +6,14 @@ use clap::Args;
 use clap::ValueEnum;
 use serde_json::json;
 
+use crate::apply::flags::ensemble_file::API_VERSION;
+use crate::apply::flags::ensemble_file::KIND;
+use crate::apply::flags::ensemble_file::Spec;
+use crate::apply::workflow::certificates;
+use crate::apply::workflow::desired;
+use crate::apply::workflow::monitoring;
+use crate::apply::workflow::schedule;
+use crate::apply::workflow::users;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::require_managed;
@@ -21,9 +29,6 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::ensemble_file::API_VERSION;
-use crate::flags::ensemble_file::KIND;
-use crate::flags::ensemble_file::Spec;
 use crate::flags::value_parsers;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
@@ -34,11 +39,6 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::format::serialize;
-use crate::workflow::apply::certificates;
-use crate::workflow::apply::desired;
-use crate::workflow::apply::monitoring;
-use crate::workflow::apply::schedule;
-use crate::workflow::apply::users;
 
 const WHY_CONNECT: &str = "the users' paths, from the ACLs";
 

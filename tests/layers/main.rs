@@ -1,5 +1,6 @@
-//! Checks the architecture of `src`: modules depend only on lower layers, pure modules do no I/O,
-//! output and network access are confined, and every file has a module comment.
+//! Checks the architecture of `src`: modules depend only on lower layers, features stand above the
+//! core, pure modules do no I/O, output and network access are confined, and every file has a module
+//! comment.
 
 mod import_graph;
 mod manual;
@@ -36,6 +37,12 @@ const LAYERS: &[&[&str]] = &[
     &["testing"],
 ];
 
+/// The features, lowest first. The modules in a feature's folder are named after their layers.
+const FEATURES: &[&str] = &["security", "backup", "znode", "tools", "adopt", "apply"];
+
+/// The layers above all features.
+const ABOVE_FEATURES: &[&str] = &["verbs", "cli", "testing"];
+
 /// The layers within `cluster`, lowest first.
 const CLUSTER_LAYERS: &[&str] = &[
     "fault",
@@ -71,32 +78,52 @@ const IMPURE: &[&str] = &[
     "sleep(",
 ];
 
-/// Names that may appear only in the given module.
+/// Names that may appear only in the given layer or module.
 const ONE_PLACE: &[(&str, &str)] = &[
-    ("print!(", "src/ui"),
-    ("println!(", "src/ui"),
-    ("eprint!(", "src/ui"),
-    ("eprintln!(", "src/ui"),
-    ("stdout()", "src/ui"),
-    ("stderr()", "src/ui"),
-    ("comfy_table", "src/ui/format/table.rs"),
-    ("ratatui::", "src/ui/live_table.rs"),
-    ("kube::", "src/cluster"),
-    ("object_store::", "src/cluster/bucket"),
-    ("kube_client::", "src/cluster"),
-    ("TcpStream", "src/cluster"),
-    ("TcpListener", "src/cluster"),
-    ("tokio::net", "src/cluster"),
+    ("print!(", "ui"),
+    ("println!(", "ui"),
+    ("eprint!(", "ui"),
+    ("eprintln!(", "ui"),
+    ("stdout()", "ui"),
+    ("stderr()", "ui"),
+    ("comfy_table", "ui/format/table.rs"),
+    ("ratatui::", "ui/live_table.rs"),
+    ("kube::", "cluster"),
+    ("object_store::", "cluster/bucket"),
+    ("kube_client::", "cluster"),
+    ("TcpStream", "cluster"),
+    ("TcpListener", "cluster"),
+    ("tokio::net", "cluster"),
 ];
 
 #[test]
 fn modules_only_look_down() {
+    let files = ImportGraph::read();
+    let upward = files.edges().filter(|(from, to)| {
+        let (from, to) = (module(from), module(to));
+        let layers = layer_of(from).zip(layer_of(to));
+        from != to && layers.is_some_and(|(from, to)| from <= to)
+    });
+    none(upward.map(|(from, to)| format!("{from} must not use {to}")));
+}
+
+#[test]
+fn the_core_uses_no_feature_and_a_feature_only_what_a_lower_one_exports() {
     refuse(|source| {
-        let module = module(&source.path);
-        let layer = layer_of(module)?;
-        let upward = |used: &str| used != module && layer_of(used).is_some_and(|it| layer <= it);
-        let used = named_after(&source.code, "crate::").find(|it| upward(it))?;
-        Some(format!("must not use crate::{used}"))
+        if ABOVE_FEATURES.contains(&module(&source.path)) {
+            return None;
+        }
+        let own = feature_of(&source.path);
+        FEATURES.iter().enumerate().find_map(|(rank, feature)| {
+            let prefix = format!("crate::{feature}");
+            let is_used = named_after(&source.code, "crate::").any(|it| it == *feature);
+            if own < Some(rank) && is_used {
+                return Some(format!("must not use {prefix}"));
+            }
+            let prefix = prefix + "::";
+            let inside = named_after(&source.code, &prefix).find(|it| layer_of(it).is_some())?;
+            (own != Some(rank)).then(|| format!("must not use {prefix}{inside}"))
+        })
     });
 }
 
@@ -150,7 +177,11 @@ fn no_files_go_in_a_circle() {
 fn every_module_has_a_layer() {
     refuse(|source| {
         let module = module(&source.path);
-        let known = layer_of(module).is_some() || ["lib", "main"].contains(&module);
+        let known = layer_of(module).is_some()
+            || ["lib", "main"].contains(&module)
+            || FEATURES
+                .iter()
+                .any(|it| source.path == format!("src/{it}.rs"));
         (!known).then(|| "belongs to a module without a layer".to_owned())
     });
 }
@@ -180,7 +211,7 @@ fn one_place_for_each_thing() {
         // The matching of label selectors is pure.
         let code = source.code.replace("kube::core::Selector", "");
         let misplaced = |&&(word, place): &&(&str, &str)| {
-            !source.path.starts_with(place) && contains_word(&code, word)
+            !in_layer(&source.path).starts_with(place) && contains_word(&code, word)
         };
         let (word, place) = ONE_PLACE.iter().find(misplaced)?;
         Some(format!("must not contain `{word}`: only {place} may"))
@@ -249,7 +280,24 @@ fn layer_of(module: &str) -> Option<usize> {
     LAYERS.iter().position(|layer| layer.contains(&module))
 }
 
-fn module(path: &str) -> &str {
+/// Returns the rank of the feature that a file belongs to, or `None` for the core.
+fn feature_of(path: &str) -> Option<usize> {
+    let top = first_name(path.trim_start_matches("src/"));
+    FEATURES.iter().position(|it| *it == top)
+}
+
+/// Returns the path from the layer on: `plan/step.rs` in the core, and in a feature's folder too.
+fn in_layer(path: &str) -> &str {
     let inside = path.trim_start_matches("src/");
-    inside.split(['/', '.']).next().unwrap_or_default()
+    let in_feature = |feature: &&str| inside.strip_prefix(feature)?.strip_prefix('/');
+    FEATURES.iter().find_map(in_feature).unwrap_or(inside)
+}
+
+/// Returns the name of a file's layer.
+fn module(path: &str) -> &str {
+    first_name(in_layer(path))
+}
+
+fn first_name(path: &str) -> &str {
+    path.split(['/', '.']).next().unwrap_or_default()
 }

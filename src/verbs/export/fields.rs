@@ -3,17 +3,17 @@
 use serde_json::Map;
 use serde_json::Value;
 
+use crate::apply::flags::ensemble_file::BackupSpec;
+use crate::apply::flags::ensemble_file::ClientCertificateSpec;
+use crate::apply::flags::ensemble_file::MonitoringSpec;
+use crate::apply::flags::ensemble_file::Spec;
+use crate::apply::flags::ensemble_file::UserSpec;
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::client_secret::DEFAULT_DAYS;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::settings::servers::IMAGE;
 use crate::error::Error;
-use crate::flags::ensemble_file::BackupSpec;
-use crate::flags::ensemble_file::ClientCertificateSpec;
-use crate::flags::ensemble_file::MonitoringSpec;
-use crate::flags::ensemble_file::Spec;
-use crate::flags::ensemble_file::UserSpec;
 
 /// Returns the `spec` that declares this state. `base` has the ensemble's own defaults.
 pub(super) fn spec(state: &Declaration, base: &Ensemble) -> Result<Spec, Error> {

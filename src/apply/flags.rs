@@ -1,0 +1,3 @@
+//! The input of `apply`.
+
+pub(crate) mod ensemble_file;

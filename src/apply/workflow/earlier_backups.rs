@@ -1,0 +1,139 @@
+//! Refuses to create an empty ensemble where its file's backup destination has backups of it.
+
+use std::time::Duration;
+
+use serde_json::json;
+
+use crate::apply::workflow::options::ApplyFlags;
+use crate::apply::workflow::options::Bootstrap;
+use crate::apply::workflow::preflight::has_data;
+use crate::apply::workflow::schedule;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::declaration::Declaration;
+use crate::ensemble::notation::Notation;
+use crate::ensemble::suggestion::command;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::backup_schedule::ScheduleFlags;
+use crate::manifest::scheduled_backup_objects::Schedule;
+use crate::manifest::scheduled_backup_objects::Store;
+use crate::plan::rolling::image_trial::Pull;
+use crate::workflow::trial_pod;
+
+const SEARCH_TIMEOUT: Duration = Duration::from_secs(120);
+
+/// Continues with a warning if the destination cannot be read, which must not block an installation.
+pub(super) async fn check(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    declaration: &Declaration,
+) -> Result<(), Error> {
+    let (ensemble, Some(arguments)) = (&declaration.ensemble, &declaration.backup) else {
+        return Ok(());
+    };
+    let name = &ensemble.name;
+    if flags.bootstrap == Bootstrap::Always || has_data(context, name).await? {
+        return Ok(());
+    }
+    let job = schedule::cron_job(context, name, true).await?;
+    let (backup, image) = schedule::resolve(arguments, job.as_ref())?;
+    let schedule = backup.to_schedule(name, &context.cluster.namespace, &image);
+    let place = &backup.to;
+    context.ui.status(&format!(
+        "ensemble/{name}: looking for its backups in {place}"
+    ));
+    let timeout = SEARCH_TIMEOUT.min(flags.timeout);
+    match Box::pin(find_newest(context, &schedule, ensemble, timeout)).await {
+        Ok(None) => Ok(()),
+        Ok(Some(file)) => Err(refusal(context, ensemble, &backup, &file)),
+        Err(error) if matches!(error.kind, Kind::Interrupted | Kind::Terminated) => Err(error),
+        Err(error) => {
+            context.ui.warning(&format!(
+                "it is unknown whether {place} has backups of ensemble {name}, which \
+                 starts empty: {error}"
+            ));
+            Ok(())
+        }
+    }
+}
+
+/// The pod has the service account of the jobs, which may be their cloud identity.
+async fn find_newest(
+    context: &Context<'_>,
+    schedule: &Schedule<'_>,
+    ensemble: &Ensemble,
+    timeout: Duration,
+) -> Result<Option<String>, Error> {
+    let (cluster, name) = (context.cluster, &ensemble.name);
+    let account = async || {
+        let objects = cluster.existing_schedule_objects(name).await;
+        objects.map(|all| {
+            all.into_iter()
+                .find(|it| it.account_annotations().is_some())
+        })
+    };
+    let is_temporary = account().await?.is_none();
+    if is_temporary {
+        cluster
+            .apply_schedule(&[json!(schedule.service_account())])
+            .await?;
+    }
+    let seen = Observed::new(name.clone(), cluster.namespace.clone(), cluster.now());
+    let ended = trial_pod::run(
+        context,
+        &seen,
+        ensemble,
+        schedule.search_pod(ensemble),
+        timeout,
+    )
+    .await;
+    trial_pod::remove(context, name).await;
+    // A failure here must not hide a backup. The schedule takes over an account that stays.
+    if is_temporary && let Ok(Some(account)) = account().await {
+        let _ = cluster.delete_schedule_object(&account).await;
+    }
+    let (outcome, pod) = ended?;
+    let why = match (outcome, pod.and_then(|it| it.last_end)) {
+        (Pull::Succeeded, end) => return Ok(end.map(|it| it.message).filter(|it| !it.is_empty())),
+        (_, Some(end)) => end.why().to_owned(),
+        (Pull::Failed(why) | Pull::Unknown(why), None) => why,
+    };
+    Err(Error::new(Kind::Cluster, why))
+}
+
+fn refusal(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    backup: &ScheduleFlags,
+    file: &str,
+) -> Error {
+    let (name, place) = (&ensemble.name, &backup.to);
+    let (source, purpose) = match place {
+        Store::Bucket(folder) => (format!("{folder}{file}"), "to restore it".to_owned()),
+        Store::Claim(claim) => (
+            file.to_owned(),
+            format!(
+                "to restore it, download it from the PersistentVolumeClaim {claim} as docs/reference/backup.md describes, and run"
+            ),
+        ),
+    };
+    let is_encrypted = std::path::Path::new(file)
+        .extension()
+        .is_some_and(|it| it == "age");
+    let restore = command!("kubectl zk create {} --from {}", name, source)
+        .flag("--s3-endpoint", backup.endpoint.url.as_ref())
+        .flag("--decrypt-with", is_encrypted.then_some("KEY_FILE"))
+        .purpose(purpose);
+    let afresh = match Notation::current() {
+        Notation::Chart => "set the chart value `bootstrap: always` for one release",
+        Notation::Flags | Notation::File => "add --bootstrap=always",
+    };
+    let text =
+        format!("cannot create ensemble {name}: it has no data, but {place} has its backup {file}");
+    Error::new(Kind::Refused, text)
+        .hint(context.in_namespace(&restore))
+        .hint("then apply the file again, which restores its settings and the schedule")
+        .hint(format!("to start afresh with an empty ensemble, {afresh}"))
+}
