@@ -40,6 +40,7 @@
 //!
 //! CONTRIBUTING.md has a glossary.
 
+mod adopt;
 mod apply;
 mod archive;
 mod cli;

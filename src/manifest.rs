@@ -1,6 +1,5 @@
 //! Builds Kubernetes objects from the intent. This layer is pure.
 
-pub(crate) mod adoption;
 pub(crate) mod client_secret;
 pub(crate) mod config_maps;
 pub(crate) mod credential_secrets;
@@ -8,7 +7,7 @@ pub(crate) mod disruption_budget;
 pub(crate) mod dns_records;
 mod env_escape;
 pub(crate) mod environment;
-mod helper_pods;
+pub(crate) mod helper_pods;
 pub(crate) mod identity_secret;
 pub(crate) mod network_policy;
 pub(crate) mod peer_address_config_map;

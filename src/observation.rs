@@ -4,7 +4,6 @@
 //! `object_facts` reads single objects, `object_summary` keeps what is needed of each, and
 //! `assemble` joins the summaries and the probes of one ensemble.
 
-pub(crate) mod adoption_policies;
 pub(crate) mod assemble;
 pub(crate) mod client_access;
 pub(crate) mod copied_namespace;

@@ -5,7 +5,6 @@
 //! planners. `conflict` resolves concurrent changes, and `simulate` provides the simulated ensemble
 //! for `--dry-run`.
 
-pub(crate) mod adopt;
 pub(crate) mod adopt_step;
 pub(crate) mod assumed_objects;
 pub(crate) mod certificates;

@@ -1,7 +1,6 @@
 //! The procedures that several verbs share. A verb parses its flags and prints the result, and a
 //! workflow runs the checks and the planners.
 
-pub(crate) mod adopt;
 pub(crate) mod backup_schedule;
 pub(crate) mod batched_writes;
 pub(crate) mod change;

@@ -1,10 +1,6 @@
 //! Creates, updates and deletes an ensemble's objects.
 
 pub(crate) mod admission_dry_run;
-mod adoption_names;
-mod adoption_objects;
-mod adoption_source;
-mod adoption_trials;
 pub(crate) mod apply;
 pub(crate) mod backup_schedule;
 pub(crate) mod compare;

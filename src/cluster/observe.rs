@@ -30,7 +30,6 @@ pub(crate) mod probe_all;
 pub(crate) mod prometheus_selectors;
 mod rejected_clients;
 pub(crate) mod security_state;
-pub(crate) mod source_surroundings;
 pub(crate) mod stalled_leader;
 mod stalled_learners;
 pub(crate) mod third_party;

@@ -20,7 +20,7 @@ use crate::ensemble::store::INTENT;
 pub(crate) const START_SCRIPT: &str = include_str!("files/start.sh");
 
 /// The script that the start script runs for a server with TLS or SASL.
-pub(super) const SECURE_SCRIPT: &str = include_str!("files/secure.sh");
+pub(crate) const SECURE_SCRIPT: &str = include_str!("files/secure.sh");
 
 /// The functions that the secure script sources for a server with TLS.
 const TLS_SCRIPTS: [(&str, &str); 2] = [
@@ -85,7 +85,7 @@ fn files(ensemble: &Ensemble) -> BTreeMap<String, String> {
 }
 
 /// Leaves out the comments and empty lines of each script, so that correcting one restarts nothing.
-pub(super) fn embed(scripts: &[(&str, &str)]) -> BTreeMap<String, String> {
+pub(crate) fn embed(scripts: &[(&str, &str)]) -> BTreeMap<String, String> {
     let is_code =
         |line: &&str| line.starts_with("#!") || line.trim_start().starts_with(|it| it != '#');
     let code = |text: &str| text.split_inclusive('\n').filter(is_code).collect();

@@ -109,7 +109,7 @@ pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) ->
     variables
 }
 
-pub(super) fn variable(name: &str, value: String) -> EnvVar {
+pub(crate) fn variable(name: &str, value: String) -> EnvVar {
     EnvVar {
         name: name.to_owned(),
         value: Some(value),

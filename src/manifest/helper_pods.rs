@@ -18,11 +18,11 @@ use crate::manifest::pod_overrides;
 use crate::manifest::scheduling;
 
 /// A command that succeeds in ZooKeeper's image.
-pub(super) const TRUE: &[&str] = &["true"];
+pub(crate) const TRUE: &[&str] = &["true"];
 
 /// Completes `spec` with what it inherits from the ensemble. `probe` is a command that succeeds in the
 /// container's image.
-pub(super) fn template(
+pub(crate) fn template(
     ensemble: &Ensemble,
     spec: PodSpec,
     mut container: Container,

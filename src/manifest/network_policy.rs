@@ -239,7 +239,7 @@ fn protocol(name: &str) -> NetworkPolicyPort {
     }
 }
 
-pub(super) fn tcp(number: i32) -> NetworkPolicyPort {
+pub(crate) fn tcp(number: i32) -> NetworkPolicyPort {
     NetworkPolicyPort {
         port: Some(IntOrString::Int(number)),
         ..protocol("TCP")

@@ -121,7 +121,7 @@ fn service(ensemble: &Ensemble, name: String, labels: Labels, spec: ServiceSpec)
     }
 }
 
-pub(super) fn port((name, number): NamedPort) -> ServicePort {
+pub(crate) fn port((name, number): NamedPort) -> ServicePort {
     ServicePort {
         name: Some(name.to_owned()),
         port: number,

@@ -5,6 +5,9 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::adopt::workflow;
+use crate::adopt::workflow::options::ADOPT_NEEDS;
+use crate::adopt::workflow::options::AdoptOptions;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
@@ -17,9 +20,6 @@ use crate::flags::value_parsers::duration;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
-use crate::workflow::adopt;
-use crate::workflow::adopt::options::ADOPT_NEEDS;
-use crate::workflow::adopt::options::AdoptOptions;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "adopt",
@@ -129,8 +129,8 @@ pub(crate) async fn run(context: &Context<'_>, args: AdoptArgs) -> Result<Exit, 
         timeout: args.timeout,
     };
     if args.undo {
-        Box::pin(adopt::run_undo(context, &options)).await
+        Box::pin(workflow::run_undo(context, &options)).await
     } else {
-        Box::pin(adopt::run(context, &options, args.desired)).await
+        Box::pin(workflow::run(context, &options, args.desired)).await
     }
 }

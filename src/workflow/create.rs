@@ -33,7 +33,7 @@ use crate::workflow::create::restored_disk_checks::require_restored_uuid;
 use crate::workflow::create::resume_checks::require_sealed_and_idle;
 use crate::workflow::credentials::required_secrets;
 
-pub(super) mod admission;
+pub(crate) mod admission;
 mod apply;
 pub(crate) mod discard_data;
 pub(crate) mod options;

@@ -259,7 +259,7 @@ impl Cluster {
         Ok(self.source_owner(owner).await?.is_some())
     }
 
-    pub(super) async fn source_owner(&self, owner: &Owner) -> Result<Option<DynamicObject>, Fault> {
+    pub(crate) async fn source_owner(&self, owner: &Owner) -> Result<Option<DynamicObject>, Fault> {
         let (group, version) = owner
             .api_version
             .split_once('/')

@@ -1,0 +1,222 @@
+//! The steps of an adoption that wait for their own result: the DNS test, the image pull, the backup
+//! and the resize.
+
+use std::time::Duration;
+
+use k8s_openapi::api::core::v1::Pod;
+use tokio::time::Instant;
+
+use crate::adopt::cluster::trials::add_test_record;
+use crate::adopt::cluster::trials::delete_trials;
+use crate::adopt::manifest::trials::TRIAL;
+use crate::adopt::manifest::trials::dns_test_service;
+use crate::adopt::manifest::trials::image_puller;
+use crate::adopt::workflow::options::AdoptOptions;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::fault::Fault;
+use crate::engine::Context;
+use crate::engine::driver::Drive;
+use crate::engine::id_generation::change_id;
+use crate::engine::lease::ChangeLease;
+use crate::engine::refusal_hints::Attempt;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::adoption::Method;
+use crate::ensemble::suggestion::command;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::observation::object_facts;
+use crate::plan::members::scale;
+use crate::plan::members::scale::Goal;
+use crate::poll;
+use crate::workflow::restore::safety_backup;
+
+/// The time allowed for a new record to resolve. It exceeds the usual caching of a missing name.
+const DNS_TIMEOUT: Duration = Duration::from_secs(90);
+
+/// The time allowed for the pod that pulls the image to get a node.
+const SCHEDULING_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Publishes a name as the old pods' names will be published, and resolves it from a pod.
+pub(super) async fn test_dns(
+    context: &Context<'_>,
+    options: &AdoptOptions,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
+    let (cluster, adoption) = (context.cluster, ensemble.adoption_record());
+    let pods = cluster.source_pods(&adoption.source).await?;
+    let target = pods
+        .iter()
+        .find_map(|(_, pod)| Some((object_facts::pod(pod), pod.status.as_ref()?.pod_ip.clone()?)));
+    let (old_pod, address) =
+        target.ok_or_else(|| options.refusal("none of its pods is running"))?;
+    let pod = cluster
+        .joined_server(&adoption.source.name)
+        .await?
+        .unwrap_or(old_pod);
+    let hostname = format!("test-{}", change_id()?);
+    let host = format!(
+        "{hostname}.{}.{}.svc",
+        ensemble.name.adoption(),
+        cluster.namespace
+    );
+    // Names that move one by one leave the Service its selector, so Kubernetes owns its Endpoints.
+    let uses_endpoints = adoption.method != Method::Seats || adoption.pod_names.is_some();
+    delete_trials(cluster, &ensemble.name, &adoption).await?;
+    let denial = add_test_record(
+        cluster,
+        dns_test_service(ensemble, &hostname),
+        (Some(hostname), address),
+        uses_endpoints,
+    )
+    .await?;
+    let resolved = poll::within(DNS_TIMEOUT, || async {
+        tokio::time::sleep(Duration::from_secs(1)).await;
+        Ok::<_, Error>(Some(cluster.resolves(&pod, &host).await?).filter(|it| *it != Some(false)))
+    })
+    .await;
+    delete_trials(cluster, &ensemble.name, &adoption).await?;
+    match resolved {
+        Ok(None) => context.ui.warning(&format!(
+            "pod {} has no getent, so it is unknown whether DNS can lead the old pods' names to \
+             other servers",
+            pod.name
+        )),
+        Ok(Some(_)) => {}
+        Err(error) if error.kind == Kind::Deadline => {
+            let hint = match denial {
+                Some(fault) => without_endpoints(context, &fault),
+                None if uses_endpoints => {
+                    "the cluster's DNS must publish the names in the EndpointSlices or the \
+                     Endpoints of a headless Service"
+                        .to_owned()
+                }
+                None => "if the cluster's DNS reads only Endpoints, as kube-dns does, first set \
+                    quorumListenOnAllIPs=true on the old servers"
+                    .to_owned(),
+            };
+            return Err(options
+                .refusal(&format!("{host} does not resolve in pod {}", pod.name))
+                .hint(hint));
+        }
+        Err(error) => return Err(error),
+    }
+    Ok(())
+}
+
+pub(super) fn without_endpoints(context: &Context<'_>, denial: &Fault) -> String {
+    format!(
+        "the old pods' names are not published as Endpoints, which kube-dns needs and CoreDNS does not: {denial}; this Role has the rights: {}",
+        context.in_namespace(&command!("kubectl zk rbac adopt"))
+    )
+}
+
+/// Runs an idle pod with the new image, so that clients need not wait for the pull.
+pub(super) async fn pull_image(
+    context: &Context<'_>,
+    options: &AdoptOptions,
+    ensemble: &Ensemble,
+    seen: &Observed,
+) -> Result<(), Error> {
+    let (cluster, adoption, attempt) = (context.cluster, ensemble.adoption_record(), change_id()?);
+    delete_trials(cluster, &ensemble.name, &adoption).await?;
+    let skipped = match cluster
+        .apply_one(&image_puller(ensemble, &attempt), ApplyOptions::default())
+        .await
+    {
+        Ok(_) => await_pull(context, options, seen, &attempt)
+            .await
+            .map(|is_pulled| {
+                (!is_pulled).then(|| {
+                    "the pod that would pull it now was not admitted or found no node".to_owned()
+                })
+            }),
+        Err(fault) => Ok(Some(fault.to_string())),
+    };
+    delete_trials(cluster, &ensemble.name, &adoption).await?;
+    if let Some(why) = skipped? {
+        context.ui.warning(&format!(
+            "the image is pulled only after the old server has stopped: {why}"
+        ));
+    }
+    Ok(())
+}
+
+/// Returns false if the pod gets no node.
+async fn await_pull(
+    context: &Context<'_>,
+    options: &AdoptOptions,
+    seen: &Observed,
+    attempt: &str,
+) -> Result<bool, Error> {
+    let began = Instant::now();
+    poll::within(options.timeout, || async {
+        let pods: Vec<Pod> = context
+            .cluster
+            .list_labelled(&format!("{TRIAL}={attempt}"))
+            .await?;
+        let Some(pod) = pods
+            .iter()
+            .map(object_facts::pod)
+            .find(|it| it.node.is_some())
+        else {
+            return Ok((SCHEDULING_TIMEOUT < began.elapsed()).then_some(false));
+        };
+        let mut seen = seen.clone();
+        seen.now += i64::try_from(began.elapsed().as_secs()).unwrap_or_default();
+        if let Some(trouble) = pod.diagnose_image_pull(&seen).filter(|it| it.lasting) {
+            return Err(Error::new(Kind::Cluster, trouble.what)
+                .hint("the old server still serves; a later run accepts another --image"));
+        }
+        // The kubelet creates a container only after it has pulled the image.
+        let was_created = pod
+            .waiting
+            .as_ref()
+            .is_some_and(|(reason, _)| reason.starts_with("CreateContainer"));
+        Ok((was_created || !pod.never_ran()).then_some(true))
+    })
+    .await
+}
+
+pub(super) async fn back_up(context: &Context<'_>, options: &AdoptOptions) -> Result<(), Error> {
+    let Some(folder) = &options.backup_folder else {
+        return Ok(());
+    };
+    let taken = safety_backup::take(
+        context,
+        &options.source,
+        folder,
+        "-before-adopt",
+        options.timeout,
+    )
+    .await;
+    taken.map_err(|error| {
+        error.hint("--save-to names another directory, and --no-backup continues without a backup")
+    })
+}
+
+/// Runs the planner of `scale`. The disks that it deletes are those of temporary servers.
+pub(super) async fn resize(
+    context: &Context<'_>,
+    options: &AdoptOptions,
+    ensemble: &Ensemble,
+    lease: &ChangeLease<'_>,
+) -> Result<(), Error> {
+    let goal = Goal {
+        voters: ensemble.replicas,
+        observers: ensemble.observers,
+        delete_data: true,
+    };
+    let (name, timeout) = (&ensemble.name, options.timeout);
+    let drive = Drive::new(context, name, Attempt::members(), timeout, |seen, run| {
+        scale::next(goal, seen, run)
+    });
+    // Its hints name verbs that are refused during an adoption.
+    Box::pin(drive.run(lease))
+        .await
+        .map(drop)
+        .map_err(|error| Error {
+            hints: Vec::new(),
+            ..error
+        })
+}
