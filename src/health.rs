@@ -4,7 +4,6 @@
 //! rule in `checks`. Search for its id to find the rule, its section in `docs/findings.md` and its
 //! test.
 
-pub(crate) mod alerts;
 pub(crate) mod checks;
 pub(crate) mod danger;
 pub(crate) mod declaration;

@@ -59,6 +59,7 @@ mod rights;
 mod sample;
 #[doc(hidden)]
 pub mod testing;
+mod tools;
 mod ui;
 mod verbs;
 mod view;

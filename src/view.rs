@@ -4,10 +4,7 @@
 pub(crate) mod backup_contents;
 pub(crate) mod backup_summary;
 pub(crate) mod check;
-pub(crate) mod connection;
-pub(crate) mod exec_json;
 pub(crate) mod log_json_and_excerpts;
-pub(crate) mod monitoring;
 mod next_step;
 pub(crate) mod preflight;
 pub(crate) mod server_status;
@@ -16,7 +13,6 @@ pub(crate) mod status_list;
 pub(crate) mod steps;
 pub(crate) mod subtree_usage;
 pub(crate) mod tls_status;
-pub(crate) mod top;
 pub(crate) mod users;
 pub(crate) mod version;
 pub(crate) mod znode;

@@ -9,7 +9,6 @@ pub(crate) mod credentials;
 pub(crate) mod existing_znodes;
 pub(crate) mod guard;
 pub(crate) mod helper_admission;
-pub(crate) mod monitoring;
 mod new_server_quota;
 mod next_pods;
 pub(crate) mod permissions;

@@ -11,7 +11,6 @@ pub(crate) mod disk_annotations;
 pub(crate) mod disk_move;
 pub(crate) mod external_edit_reversal;
 pub(crate) mod lease_and_fencing;
-pub(crate) mod monitoring_objects;
 pub(crate) mod pod_and_claim_deletion;
 pub(crate) mod reconfigure;
 pub(crate) mod reset_backoff;

@@ -22,7 +22,6 @@ use clap::ValueEnum;
 use tokio::time::Instant;
 
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::client_services::ClientService;
 use crate::engine::Context;
 use crate::ensemble::Chroot;
 use crate::ensemble::ConnectString;
@@ -42,14 +41,15 @@ use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
+use crate::tools::cluster::client_services::ClientService;
+use crate::tools::view::connection::Connection;
+use crate::tools::view::connection::client_formats;
+use crate::tools::view::connection::client_formats::Software;
+use crate::tools::view::connection::client_security::ClientSecurity;
+use crate::tools::view::connection::objects;
 use crate::ui::Format;
 use crate::ui::format::serialize;
 use crate::ui::render;
-use crate::view::connection::Connection;
-use crate::view::connection::client_formats;
-use crate::view::connection::client_formats::Software;
-use crate::view::connection::client_security::ClientSecurity;
-use crate::view::connection::objects;
 
 /// Examples and required permissions of `connection-string`.
 pub(crate) const VERB: VerbSpec = VerbSpec {

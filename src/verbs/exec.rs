@@ -26,11 +26,11 @@ use crate::rights::requirement::WHY_PROBE;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
+use crate::tools::view::exec_json::AnswerList;
+use crate::tools::view::exec_json::AnswerView;
+use crate::tools::view::exec_json::Said;
 use crate::ui::Format;
 use crate::ui::format::serialize;
-use crate::view::exec_json::AnswerList;
-use crate::view::exec_json::AnswerView;
-use crate::view::exec_json::Said;
 use crate::zookeeper::four_letter::parse_json;
 use crate::zookeeper::four_letter::word::Word;
 

@@ -6,7 +6,6 @@ use clap::Args;
 use clap::ValueEnum;
 
 use crate::cluster::Fault;
-use crate::cluster::observe::prometheus_selectors::SELECTED_KINDS;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::manifest_output;
@@ -26,13 +25,15 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::tools::cluster::prometheus_selectors::SELECTED_KINDS;
+use crate::tools::cluster::prometheus_selectors::prometheus_matches;
+use crate::tools::view::monitoring::dashboard;
+use crate::tools::view::monitoring::objects;
+use crate::tools::view::monitoring::rules;
+use crate::tools::view::monitoring::scrape;
+use crate::tools::workflow::monitoring;
 use crate::ui::Format;
 use crate::ui::format::serialize;
-use crate::view::monitoring::dashboard;
-use crate::view::monitoring::objects;
-use crate::view::monitoring::rules;
-use crate::view::monitoring::scrape;
-use crate::workflow::monitoring;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "monitoring",
@@ -130,7 +131,7 @@ pub(crate) async fn run(context: &Context<'_>, args: MonitoringArgs) -> Result<E
             let labels = objects::object_labels(name, &args.labels);
             check_selection(context, &labels).await;
             ui.data(&manifest_output::render_documents(
-                &objects::documents(name, &target, &labels),
+                &objects::monitoring_documents(name, &target, &labels),
                 &args.output,
                 ui.headers(),
             )?)?;
@@ -186,7 +187,7 @@ async fn certificate_expiry(
 /// Warns of objects that no Prometheus would select, because prometheus-operator ignores those silently.
 async fn check_selection(context: &Context<'_>, labels: &Labels) {
     let ui = context.ui;
-    let all = match context.cluster.prometheus_matches(labels).await {
+    let all = match prometheus_matches(context.cluster, labels).await {
         Ok(all) => all,
         // The API server answers for an unknown group with plain text instead of a Status.
         Err(Fault::NotFound { .. } | Fault::Server { code: 404, .. }) => {

@@ -25,12 +25,12 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::tools::view::top::default_sort_column;
+use crate::tools::view::top::items;
 use crate::ui::Format;
 use crate::ui::live_table::LiveTable;
 use crate::ui::render;
 use crate::verbs::top::meter::LoadMeter;
-use crate::view::top::default_sort_column;
-use crate::view::top::items;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "top",

@@ -5,7 +5,6 @@ use std::time::Duration;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::cluster::change::monitoring_objects::Lookup;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -18,8 +17,15 @@ use crate::ensemble::intent::labels::MONITORS;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::view::monitoring::objects;
-use crate::workflow::monitoring;
+use crate::tools::Lookup;
+use crate::tools::alert_target;
+use crate::tools::apply_monitoring_object;
+use crate::tools::certificate_expiry;
+use crate::tools::delete_monitoring_object;
+use crate::tools::monitoring_documents;
+use crate::tools::monitoring_object;
+use crate::tools::object_labels;
+use crate::tools::warn_of_obstacles;
 
 /// The annotation with the declared labels as JSON. It marks the objects that `apply` wrote.
 const DECLARED_LABELS: &str = "kubectl-zk/declared-labels";
@@ -78,17 +84,17 @@ pub(crate) async fn apply(
     }
     for (action, document) in compare(context, declaration).await?.writes {
         if action == Action::Delete {
-            context.cluster.delete_monitoring_object(&document).await?;
+            delete_monitoring_object(context.cluster, &document).await?;
             context
                 .ui
                 .status(&format!("deleted {}", subject(&document)));
         } else {
-            context.cluster.apply_monitoring_object(&document).await?;
+            apply_monitoring_object(context.cluster, &document).await?;
             context.ui.status(&format!("wrote {}", subject(&document)));
         }
     }
     if declaration.monitoring.is_some() {
-        monitoring::warn_of_obstacles(context, &declaration.ensemble).await;
+        warn_of_obstacles(context, &declaration.ensemble).await;
     }
     Ok(())
 }
@@ -103,17 +109,19 @@ pub(crate) async fn current(
     };
     // Only the dashboard exists without the CRDs.
     let [.., dashboard] = documents(context, ensemble, &Labels::new(), None);
-    Ok(match context.cluster.monitoring_object(&dashboard).await? {
-        Lookup::Found(live) => declared_labels(&live),
-        Lookup::Missing | Lookup::UnknownKind => None,
-    })
+    Ok(
+        match monitoring_object(context.cluster, &dashboard).await? {
+            Lookup::Found(live) => declared_labels(&live),
+            Lookup::Missing | Lookup::UnknownKind => None,
+        },
+    )
 }
 
 /// Says how to remove the objects that outlive a deleted ensemble. One that cannot be read may exist.
 pub(crate) async fn leftovers_hint(context: &Context<'_>, ensemble: &Ensemble) -> Option<String> {
     let mut kinds = Vec::new();
     for document in documents(context, ensemble, &Labels::new(), None) {
-        if let Ok(Lookup::Found(_)) | Err(_) = context.cluster.monitoring_object(&document).await {
+        if let Ok(Lookup::Found(_)) | Err(_) = monitoring_object(context.cluster, &document).await {
             kinds.extend(document["kind"].as_str().map(str::to_lowercase));
         }
     }
@@ -136,7 +144,7 @@ async fn compare(context: &Context<'_>, declaration: &Declaration) -> Result<Com
     let (ensemble, is_declared) = (&declaration.ensemble, declaration.monitoring.is_some());
     let name = &ensemble.name;
     let mut expiry = if is_declared && ensemble.security.tls.is_on() {
-        monitoring::certificate_expiry(context, name).await?
+        certificate_expiry(context, name).await?
     } else {
         None
     };
@@ -148,7 +156,7 @@ async fn compare(context: &Context<'_>, declaration: &Declaration) -> Result<Com
     let labels = declaration.monitoring.clone().unwrap_or_default();
     let mut result = Comparison::default();
     for document in documents(context, ensemble, &labels, expiry) {
-        let action = match context.cluster.monitoring_object(&document).await? {
+        let action = match monitoring_object(context.cluster, &document).await? {
             Lookup::Found(live) if !is_declared => declared_labels(&live).map(|_| Action::Delete),
             _ if !is_declared => None,
             Lookup::UnknownKind => {
@@ -178,9 +186,9 @@ fn documents(
     labels: &Labels,
     expiry: Option<i64>,
 ) -> [Value; 3] {
-    let target = monitoring::alert_target(&context.cluster.namespace, ensemble, expiry);
-    let all = objects::object_labels(&ensemble.name, &Vec::from_iter(labels.clone()));
-    objects::documents(&ensemble.name, &target, &all).map(|mut document| {
+    let target = alert_target(&context.cluster.namespace, ensemble, expiry);
+    let all = object_labels(&ensemble.name, &Vec::from_iter(labels.clone()));
+    monitoring_documents(&ensemble.name, &target, &all).map(|mut document| {
         document["metadata"]["annotations"][DECLARED_LABELS] = json!(labels).to_string().into();
         document
     })

@@ -1,7 +1,6 @@
 //! Opens a session with a Service endpoint and diagnoses failures.
 
 use crate::cluster::Cluster;
-use crate::cluster::observe::client_services::Endpoint;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::ServerSession;
@@ -10,6 +9,7 @@ use crate::cluster::server::probe_options::Depth;
 use crate::engine::client_session::open;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::security::CLIENT_PORT;
+use crate::tools::cluster::client_services::Endpoint;
 
 /// Opens a session with the endpoint's pod. The error has the same diagnosis as `status`.
 pub(crate) async fn open_at_endpoint(

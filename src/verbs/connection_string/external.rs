@@ -4,8 +4,6 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use crate::cluster::Fault;
-use crate::cluster::observe::client_services::ClientService;
-use crate::cluster::observe::client_services::Exposure;
 use crate::engine::Context;
 use crate::engine::service_address::validated_address;
 use crate::ensemble::EnsembleName;
@@ -17,6 +15,10 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
+use crate::tools::cluster::client_services::ClientService;
+use crate::tools::cluster::client_services::Exposure;
+use crate::tools::cluster::client_services::client_service_named;
+use crate::tools::cluster::client_services::endpoints;
 use crate::ui::Line;
 use crate::ui::Progress;
 use crate::verbs::connection_string::ConnectionStringArgs;
@@ -38,7 +40,7 @@ pub(crate) async fn find(
     args: &ConnectionStringArgs,
 ) -> Result<Resolved, Error> {
     let name = &args.name;
-    let service = Box::pin(in_cluster::client_service(context, name)).await?;
+    let service = Box::pin(in_cluster::require_client_service(context, name)).await?;
     let service = in_cluster::select_port(context, args, service).await?;
     let port = in_cluster::port_of(context, name, &service)?;
     let seen = match external_address(context, &service, port).await? {
@@ -105,7 +107,7 @@ async fn refresh_external_address(
     service: &str,
     port: u16,
 ) -> Result<ExternalAddress, Fault> {
-    let seen = context.cluster.client_service_named(service, &args.name);
+    let seen = client_service_named(context.cluster, service, &args.name);
     match seen.await? {
         Some(service) => {
             let plaintext = service
@@ -134,7 +136,7 @@ async fn external_address(
         }
         Exposure::NodePort(None) => pending("it has no node port"),
         Exposure::NodePort(Some(port)) => {
-            let endpoints = context.cluster.endpoints(service).await?;
+            let endpoints = endpoints(context.cluster, service).await?;
             let ready = endpoints.into_iter().filter(|endpoint| endpoint.ready);
             let hosts: BTreeSet<String> = ready.filter_map(|endpoint| endpoint.host_ip).collect();
             if hosts.is_empty() {

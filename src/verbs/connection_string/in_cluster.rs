@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::observe::client_services::ClientService;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
@@ -20,6 +19,10 @@ use crate::ensemble::settings::access::TLS;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::tools::cluster::client_services::ClientService;
+use crate::tools::cluster::client_services::client_service;
+use crate::tools::cluster::client_services::endpoints;
+use crate::tools::cluster::client_services::peer_services;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
 use crate::verbs::connection_string::VERB;
@@ -33,7 +36,7 @@ pub(crate) async fn resolve_client_service(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
 ) -> Result<Resolved, Error> {
-    let service = Box::pin(client_service(context, &args.name)).await?;
+    let service = Box::pin(require_client_service(context, &args.name)).await?;
     let service = select_port(context, args, service).await?;
     let port = port_of(context, &args.name, &service)?;
     let domain = args.cluster_domain.as_deref();
@@ -60,7 +63,7 @@ pub(crate) async fn resolve_servers(
     if seen.is_third_party() {
         return resolve_third_party_servers(context, args, &ids, seen).await;
     }
-    let mut services = context.cluster.peer_services(&args.name).await?;
+    let mut services = peer_services(context.cluster, &args.name).await?;
     services.retain(|id, _| ids.contains(id));
     for service in services.values_mut() {
         *service = select_port(context, args, service.clone()).await?;
@@ -99,7 +102,7 @@ async fn resolve_third_party_servers(
     seen: Observed,
 ) -> Result<Resolved, Error> {
     let service = service_of(context, &seen, true).await?;
-    let behind = context.cluster.endpoints(&service).await?;
+    let behind = endpoints(context.cluster, &service).await?;
     let port = behind.first().map_or(CLIENT_PORT, |pod| pod.port);
     let mut routes = Vec::new();
     for id in ids {
@@ -133,11 +136,11 @@ pub(crate) fn resolved(
 
 /// Returns the client Service. If the Service does not identify its ensemble, also checks that the
 /// ensemble exists.
-pub(crate) async fn client_service(
+pub(crate) async fn require_client_service(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> Result<ClientService, Error> {
-    let service = context.cluster.client_service(name).await?;
+    let service = client_service(context.cluster, name).await?;
     if let Some(service) = service.as_ref().filter(|service| service.is_known) {
         return Ok(service.clone());
     }

@@ -10,9 +10,9 @@ use crate::engine::client_session::describe_session_error;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::error::Error;
+use crate::tools::view::connection::client_security::PasswordLogin;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::security::Security;
-use crate::view::connection::client_security::PasswordLogin;
 
 impl Security {
     /// The user as whom sessions log in, and its password.

@@ -14,12 +14,13 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::tools::cluster::client_services::endpoints;
+use crate::tools::view::connection::client_security::ClientSecurity;
+use crate::tools::view::connection::client_security::PasswordLogin;
+use crate::tools::view::connection::client_security::TlsFiles;
 use crate::verbs::connection_string::ClientFormat;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
-use crate::view::connection::client_security::ClientSecurity;
-use crate::view::connection::client_security::PasswordLogin;
-use crate::view::connection::client_security::TlsFiles;
 
 const DEFAULT_TLS_DIR: &str = "/etc/zookeeper/tls";
 
@@ -120,7 +121,7 @@ async fn server_settings(
     }
     let mut servers = Vec::new();
     for service in &found.services {
-        match context.cluster.endpoints(service).await {
+        match endpoints(context.cluster, service).await {
             Ok(pods) => servers.extend(pods.into_iter().map(|it| it.security)),
             Err(fault) if args.security.login.is_some() => return Err(fault.into()),
             Err(_) => {}

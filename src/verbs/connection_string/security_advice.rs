@@ -1,11 +1,11 @@
 //! Says how to get the files that a client's settings refer to, and warns if the settings will
 //! not be enough.
 
-use crate::cluster::observe::client_services::Exposure;
 use crate::engine::Context;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::tools::cluster::client_services::Exposure;
 use crate::verbs::connection_string::ClientFormat;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;

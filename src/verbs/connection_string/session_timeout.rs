@@ -4,9 +4,10 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::engine::Context;
 use crate::ensemble::settings::servers::CONFIG;
+use crate::tools::cluster::client_services::endpoints;
+use crate::tools::view::connection::client_formats::Software;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
-use crate::view::connection::client_formats::Software;
 use crate::zookeeper::four_letter::query::query_word;
 use crate::zookeeper::four_letter::word::Word;
 
@@ -45,7 +46,7 @@ pub(super) async fn print_if_cut(
 /// Asks one ready server.
 async fn reported_limit(context: &Context<'_>, found: &Resolved) -> Option<u32> {
     let (cluster, service) = (context.cluster, found.services.first()?);
-    let endpoints = cluster.endpoints(service).await.ok()?;
+    let endpoints = endpoints(cluster, service).await.ok()?;
     let endpoint = endpoints.iter().find(|it| it.ready)?;
     let destination = if service.is_ours {
         Destination::Managed(&endpoint.pod)

@@ -1,6 +1,5 @@
 //! Resolves the Service, host names and pods of a third-party ensemble.
 
-use crate::cluster::observe::client_services::ClientService;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -11,6 +10,8 @@ use crate::ensemble::observed::third_party::Reach;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::tools::cluster::client_services::ClientService;
+use crate::tools::cluster::client_services::third_party::third_party_service;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
 
@@ -25,7 +26,7 @@ pub(crate) async fn service_of(
         Some(Reach::NoServer(name, _) | Reach::OtherPort(name, _)) if !for_servers => Some(name),
         _ => None,
     };
-    let service = context.cluster.third_party_service(seen, broken.is_none());
+    let service = third_party_service(context.cluster, seen, broken.is_none());
     service.await?.ok_or_else(|| {
         let has_pods = seen.members.values().any(|it| it.pod.is_some());
         let what = match broken {

@@ -8,7 +8,6 @@ use std::time::Duration;
 
 use futures::future::join_all;
 
-use crate::cluster::observe::client_services::ClientService;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::client_session;
@@ -18,6 +17,8 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
+use crate::tools::cluster::client_services::ClientService;
+use crate::tools::cluster::client_services::endpoints;
 use crate::ui::Line;
 use crate::ui::Progress;
 use crate::verbs::connection_string::ConnectionStringArgs;
@@ -256,7 +257,7 @@ async fn check_by_port_forward(
 ) -> Result<Vec<Check>, Error> {
     let of_route = |service: &ClientService| service.name == route.service;
     let behind = match found.services.iter().find(|it| of_route(it)) {
-        Some(service) => context.cluster.endpoints(service).await,
+        Some(service) => endpoints(context.cluster, service).await,
         None => Ok(Vec::new()),
     };
     let address = route.address.to_string();

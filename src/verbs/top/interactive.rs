@@ -8,13 +8,13 @@ use crate::ensemble::formatting::count;
 use crate::ensemble::load_sample::Breakdown;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::tools::view::top::TopView;
+use crate::tools::view::top::default_sort_column;
+use crate::tools::view::top::items;
 use crate::ui::live_table::LiveContent;
 use crate::ui::live_table::LiveInput;
 use crate::ui::live_table::LiveTable;
 use crate::verbs::top::meter::LoadMeter;
-use crate::view::top::TopView;
-use crate::view::top::default_sort_column;
-use crate::view::top::items;
 
 const HELP: &str = "s servers   c clients   p paths   ←→ sort   r reverse   ↑↓ scroll   q quit";
 

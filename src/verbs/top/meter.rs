@@ -21,9 +21,9 @@ use crate::ensemble::load_sample::Breakdown;
 use crate::ensemble::load_sample::LoadSamples;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::view::top::TopView;
-use crate::view::top::items::ClientLoad;
-use crate::view::top::items::TopItem;
+use crate::tools::view::top::TopView;
+use crate::tools::view::top::items::ClientLoad;
+use crate::tools::view::top::items::TopItem;
 
 const SAMPLE_TIMEOUT: Duration = Duration::from_secs(5);
 

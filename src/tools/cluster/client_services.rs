@@ -1,6 +1,6 @@
 //! Finds the Services that clients use, their client ports, and the pods behind them.
 
-mod third_party;
+pub(crate) mod third_party;
 
 use std::collections::BTreeMap;
 
@@ -69,61 +69,61 @@ pub(crate) struct Endpoint {
     pub(crate) security: ServerSecurity,
 }
 
-impl Cluster {
-    /// Returns an ensemble's client Service, if it exists. Uses one list request, because users who
-    /// observe ensembles have permission to list Services.
-    pub(crate) async fn client_service(
-        &self,
-        name: &EnsembleName,
-    ) -> Result<Option<ClientService>, Fault> {
-        self.client_service_named(&name.client_service(), name)
-            .await
-    }
+/// Returns an ensemble's client Service, if it exists. Uses one list request, because users who
+/// observe ensembles have permission to list Services.
+pub(crate) async fn client_service(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<Option<ClientService>, Fault> {
+    client_service_named(cluster, &name.client_service(), name).await
+}
 
-    /// Returns the Service named `service` as the ensemble's client Service, if it exists.
-    pub(crate) async fn client_service_named(
-        &self,
-        service: &str,
-        name: &EnsembleName,
-    ) -> Result<Option<ClientService>, Fault> {
-        let named = format!("metadata.name={service}");
-        let found = lists::list(&self.api(), &ListParams::default().fields(&named)).await?;
-        let service = |service: &Service| ClientService::new(service, name, true);
-        Ok(found.first().map(service))
-    }
+/// Returns the Service named `service` as the ensemble's client Service, if it exists.
+pub(crate) async fn client_service_named(
+    cluster: &Cluster,
+    service: &str,
+    name: &EnsembleName,
+) -> Result<Option<ClientService>, Fault> {
+    let named = format!("metadata.name={service}");
+    let found = lists::list(&cluster.api(), &ListParams::default().fields(&named)).await?;
+    let service = |service: &Service| ClientService::new(service, name, true);
+    Ok(found.first().map(service))
+}
 
-    /// Returns the ensemble's peer Services by server id.
-    pub(crate) async fn peer_services(
-        &self,
-        name: &EnsembleName,
-    ) -> Result<BTreeMap<ServerId, ClientService>, Fault> {
-        let all: Vec<Service> = lists::list(&self.api(), &ListParams::default()).await?;
-        let of_it = |service: &Service| match object_facts::peer_service(service) {
-            Some((prefix, id)) if prefix == name.as_str() => Some(id),
-            _ => None,
-        };
-        let found = all.iter().filter_map(|service| {
-            let id = of_it(service)?;
-            Some((id, ClientService::new(service, name, false)))
-        });
-        Ok(found.collect())
-    }
+/// Returns the ensemble's peer Services by server id.
+pub(crate) async fn peer_services(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<BTreeMap<ServerId, ClientService>, Fault> {
+    let all: Vec<Service> = lists::list(&cluster.api(), &ListParams::default()).await?;
+    let of_it = |service: &Service| match object_facts::peer_service(service) {
+        Some((prefix, id)) if prefix == name.as_str() => Some(id),
+        _ => None,
+    };
+    let found = all.iter().filter_map(|service| {
+        let id = of_it(service)?;
+        Some((id, ClientService::new(service, name, false)))
+    });
+    Ok(found.collect())
+}
 
-    /// Returns the non-terminating pods that a Service selects, sorted by name.
-    pub(crate) async fn endpoints(&self, service: &ClientService) -> Result<Vec<Endpoint>, Fault> {
-        if service.selector.is_empty() {
-            return Ok(Vec::new());
-        }
-        let selected = ListParams::default().labels(&labels::query(&service.selector));
-        let pods: Vec<Pod> = lists::list(&self.api(), &selected).await?;
-        let mut endpoints: Vec<Endpoint> = pods
-            .iter()
-            .filter(|pod| pod.metadata.deletion_timestamp.is_none())
-            .map(|pod| service.endpoint(pod))
-            .collect();
-        endpoints.sort_by(|a, b| a.pod.cmp(&b.pod));
-        Ok(endpoints)
+/// Returns the non-terminating pods that a Service selects, sorted by name.
+pub(crate) async fn endpoints(
+    cluster: &Cluster,
+    service: &ClientService,
+) -> Result<Vec<Endpoint>, Fault> {
+    if service.selector.is_empty() {
+        return Ok(Vec::new());
     }
+    let selected = ListParams::default().labels(&labels::query(&service.selector));
+    let pods: Vec<Pod> = lists::list(&cluster.api(), &selected).await?;
+    let mut endpoints: Vec<Endpoint> = pods
+        .iter()
+        .filter(|pod| pod.metadata.deletion_timestamp.is_none())
+        .map(|pod| service.endpoint(pod))
+        .collect();
+    endpoints.sort_by(|a, b| a.pod.cmp(&b.pod));
+    Ok(endpoints)
 }
 
 impl ClientService {

@@ -5,8 +5,8 @@ use serde_json::json;
 
 use super::*;
 use crate::ensemble::connect_string::fixture::string;
-use crate::view::connection::Connection;
-use crate::view::connection::objects;
+use crate::tools::view::connection::Connection;
+use crate::tools::view::connection::objects;
 
 const ALL: [Software; 12] = [
     Software::Kafka,

@@ -3,9 +3,9 @@
 use serde_json::Value;
 use serde_json::json;
 
-use crate::health::alerts::AlertTarget;
-use crate::health::alerts::VOTERS_IN_SYNC;
-use crate::health::alerts::volume_usage;
+use crate::tools::view::monitoring::alerts::AlertTarget;
+use crate::tools::view::monitoring::alerts::VOTERS_IN_SYNC;
+use crate::tools::view::monitoring::alerts::volume_usage;
 
 /// Grafana's grid has 24 columns, and each row of the dashboard has four panels.
 const PANEL_WIDTH: usize = 6;

@@ -6,10 +6,10 @@ use serde_json::json;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::labels::MONITORS;
-use crate::health::alerts::AlertTarget;
-use crate::view::monitoring::dashboard;
-use crate::view::monitoring::rules;
-use crate::view::monitoring::scrape;
+use crate::tools::view::monitoring::alerts::AlertTarget;
+use crate::tools::view::monitoring::dashboard;
+use crate::tools::view::monitoring::rules;
+use crate::tools::view::monitoring::scrape;
 
 const OPERATOR_API: &str = "monitoring.coreos.com/v1";
 
@@ -21,7 +21,7 @@ pub(crate) fn object_labels(name: &EnsembleName, extra: &[(String, String)]) -> 
         .collect()
 }
 
-pub(crate) fn documents(
+pub(crate) fn monitoring_documents(
     name: &EnsembleName,
     target: &AlertTarget<'_>,
     labels: &Labels,

@@ -6,9 +6,9 @@ use crate::ensemble::Address;
 use crate::ensemble::ConnectString;
 use crate::ensemble::certificate::TRUST_KEY;
 use crate::ensemble::java_properties;
-use crate::view::connection::client_security::ClientSecurity;
-use crate::view::connection::client_security::PASSWORD_VARIABLE;
-use crate::view::connection::client_security::PasswordLogin;
+use crate::tools::view::connection::client_security::ClientSecurity;
+use crate::tools::view::connection::client_security::PASSWORD_VARIABLE;
+use crate::tools::view::connection::client_security::PasswordLogin;
 
 /// The environment variable from which `ClickHouse` reads `USER:PASSWORD`.
 pub(super) const IDENTITY_VARIABLE: &str = "ZOOKEEPER_IDENTITY";

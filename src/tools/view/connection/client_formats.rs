@@ -2,14 +2,14 @@
 
 use crate::ensemble::ConnectString;
 use crate::ensemble::shell::quote_posix;
-use crate::view::connection::client_security::ClientSecurity;
-use crate::view::connection::client_security::PASSWORD_VARIABLE;
-use crate::view::connection::client_security::PasswordLogin;
-use crate::view::connection::config_files;
-use crate::view::connection::config_files::FLINK_PACKAGE;
-use crate::view::connection::config_files::IDENTITY_VARIABLE;
-use crate::view::connection::patroni_and_solr_operator;
-use crate::view::connection::shell;
+use crate::tools::view::connection::client_security::ClientSecurity;
+use crate::tools::view::connection::client_security::PASSWORD_VARIABLE;
+use crate::tools::view::connection::client_security::PasswordLogin;
+use crate::tools::view::connection::config_files;
+use crate::tools::view::connection::config_files::FLINK_PACKAGE;
+use crate::tools::view::connection::config_files::IDENTITY_VARIABLE;
+use crate::tools::view::connection::patroni_and_solr_operator;
+use crate::tools::view::connection::shell;
 
 /// The client software to render a connection string for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

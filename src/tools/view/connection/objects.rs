@@ -7,8 +7,8 @@ use serde_json::json;
 
 use crate::ensemble::ConnectString;
 use crate::ensemble::intent::labels;
-use crate::view::connection::Connection;
-use crate::view::connection::shell;
+use crate::tools::view::connection::Connection;
+use crate::tools::view::connection::shell;
 
 /// A kind of object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

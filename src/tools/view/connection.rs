@@ -13,12 +13,12 @@ use serde::Serialize;
 use crate::ensemble::ConnectString;
 use crate::ensemble::ServerId;
 use crate::ensemble::connect_string::Route;
+use crate::tools::view::connection::client_security::ClientSecurity;
 use crate::ui::Cell;
 use crate::ui::Table;
 use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::view::API_VERSION;
-use crate::view::connection::client_security::ClientSecurity;
 use crate::view::server_status::optional_cell;
 
 /// A connection string and its components.

@@ -9,12 +9,12 @@ use crate::ensemble::Observed;
 use crate::ensemble::load_sample::Breakdown;
 use crate::ensemble::load_sample::LoadInterval;
 use crate::ensemble::load_sample::LoadSamples;
+use crate::tools::view::top::items::TopCell;
+use crate::tools::view::top::items::TopItem;
 use crate::ui::Cell;
 use crate::ui::Table;
 use crate::ui::View;
 use crate::view::API_VERSION;
-use crate::view::top::items::TopCell;
-use crate::view::top::items::TopItem;
 
 /// The load on an ensemble between two samples.
 #[derive(Clone, Debug, JsonSchema, Serialize)]

@@ -2,9 +2,9 @@
 
 use crate::ensemble::ConnectString;
 use crate::ensemble::shell;
-use crate::view::connection::client_security::ClientSecurity;
-use crate::view::connection::client_security::PASSWORD_VARIABLE;
-use crate::view::connection::client_security::PasswordLogin;
+use crate::tools::view::connection::client_security::ClientSecurity;
+use crate::tools::view::connection::client_security::PASSWORD_VARIABLE;
+use crate::tools::view::connection::client_security::PasswordLogin;
 
 /// The variables of `solr.in.sh`. Solr's command-line tools also read `SOLR_ZK_CREDS_AND_ACLS`.
 pub(crate) fn solr(string: &ConnectString, security: &ClientSecurity) -> String {

@@ -11,8 +11,8 @@ use crate::ensemble::security::METRICS;
 use crate::ensemble::security::METRICS_PORT_TEXT;
 use crate::ensemble::service_address_drift::is_loopback;
 use crate::ensemble::settings::access;
-use crate::health::alerts::AlertTarget;
 use crate::manifest::credential_secrets;
+use crate::tools::view::monitoring::alerts::AlertTarget;
 
 pub(crate) fn alert_target<'a>(
     namespace: &'a str,

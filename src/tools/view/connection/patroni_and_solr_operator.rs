@@ -4,8 +4,8 @@
 use serde_json::Value;
 
 use crate::ensemble::ConnectString;
-use crate::view::connection::client_security::ClientSecurity;
-use crate::view::connection::client_security::PasswordLogin;
+use crate::tools::view::connection::client_security::ClientSecurity;
+use crate::tools::view::connection::client_security::PasswordLogin;
 
 /// Top-level keys of `patroni.yaml`. Patroni's validation rejects a path after a host, so the
 /// chroot becomes its `namespace`.

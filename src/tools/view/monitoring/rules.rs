@@ -3,8 +3,8 @@
 use serde_json::Value;
 use serde_json::json;
 
-use crate::health::alerts::AlertTarget;
 use crate::health::finding::Severity;
+use crate::tools::view::monitoring::alerts::AlertTarget;
 
 pub(crate) fn rule_file(target: &AlertTarget<'_>) -> Value {
     let AlertTarget {

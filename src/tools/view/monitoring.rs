@@ -1,5 +1,6 @@
 //! The configuration that `monitoring` prints for Prometheus and Grafana.
 
+pub(crate) mod alerts;
 pub(crate) mod dashboard;
 pub(crate) mod objects;
 pub(crate) mod rules;

@@ -1,0 +1,3 @@
+//! The procedures that these tools share with `apply`.
+
+pub(crate) mod monitoring;
