@@ -64,6 +64,7 @@ mod ui;
 mod verbs;
 mod view;
 mod workflow;
+mod znode;
 mod zookeeper;
 
 pub use crate::cli::main;

@@ -15,7 +15,6 @@ pub(crate) mod subtree_usage;
 pub(crate) mod tls_status;
 pub(crate) mod users;
 pub(crate) mod version;
-pub(crate) mod znode;
 
 /// The version of every view.
 pub const API_VERSION: &str = "kubectl-zk/v1";

@@ -21,4 +21,3 @@ pub(crate) mod trial_pod;
 pub(crate) mod update;
 pub(crate) mod user;
 pub(crate) mod write_limits;
-pub(crate) mod znode;

@@ -21,14 +21,14 @@ use crate::view::steps::StepsView;
 use crate::view::tls_status::TlsStatus;
 use crate::view::users::UserList;
 use crate::view::version::VersionView;
-use crate::view::znode::acls::AclList;
-use crate::view::znode::acls::AuditView;
-use crate::view::znode::detail::ZnodeView;
-use crate::view::znode::event::EventView;
-use crate::view::znode::history::HistoryView;
-use crate::view::znode::list::ZnodeList;
-use crate::view::znode::quotas::QuotaList;
-use crate::view::znode::usage::UsageView;
+use crate::znode::view::acls::AclList;
+use crate::znode::view::acls::AuditView;
+use crate::znode::view::detail::ZnodeView;
+use crate::znode::view::event::EventView;
+use crate::znode::view::history::HistoryView;
+use crate::znode::view::list::ZnodeList;
+use crate::znode::view::quotas::QuotaList;
+use crate::znode::view::usage::UsageView;
 
 /// Returns the name and schema of each view. A view is named after its verb where that is
 /// unambiguous.

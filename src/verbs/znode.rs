@@ -24,8 +24,6 @@ use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::znode::SessionFlags;
-use crate::flags::znode::TreeSource;
 use crate::poll::cancellation::interruptible;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::Need;
@@ -51,10 +49,12 @@ use crate::verbs::znode::args::TreeArgs;
 use crate::verbs::znode::args::UsageArgs;
 use crate::verbs::znode::args::WatchArgs;
 use crate::verbs::znode::copy_operands::CopyOperands;
-use crate::workflow::znode::client::ZnodeClient;
-use crate::workflow::znode::copy::CopyLocation;
-use crate::workflow::znode::login::SessionCredentials;
-use crate::workflow::znode::server_choice::Workload;
+use crate::znode::flags::SessionFlags;
+use crate::znode::flags::TreeSource;
+use crate::znode::workflow::client::ZnodeClient;
+use crate::znode::workflow::copy::CopyLocation;
+use crate::znode::workflow::login::SessionCredentials;
+use crate::znode::workflow::server_choice::Workload;
 
 const WHY_CONNECT: &str = "opens a session over a port-forward";
 

@@ -16,13 +16,11 @@
 
 pub(crate) mod acl_repair;
 pub(crate) mod acl_usage;
-pub(crate) mod change_history;
 pub(crate) mod child_lists;
 pub(crate) mod data_profiler;
 pub(crate) mod data_versions;
 pub(crate) mod exact_from_fuzzy;
 pub(crate) mod file_format;
-pub(crate) mod incidents;
 pub(crate) mod learner;
 pub(crate) mod record_buffer;
 pub(crate) mod replay;

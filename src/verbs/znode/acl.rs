@@ -5,12 +5,12 @@ use crate::error::Error;
 use crate::verbs::znode::args::GetAclArgs;
 use crate::verbs::znode::args::SubtreeArgs;
 use crate::verbs::znode::list::note_walk;
-use crate::view::znode::acls::AclList;
-use crate::view::znode::acls::AclView;
-use crate::view::znode::acls::AuditView;
-use crate::workflow::znode::audit::audit_subtree;
-use crate::workflow::znode::client::ZnodeClient;
-use crate::workflow::znode::subtree_reader::read_acls;
+use crate::znode::view::acls::AclList;
+use crate::znode::view::acls::AclView;
+use crate::znode::view::acls::AuditView;
+use crate::znode::workflow::audit::audit_subtree;
+use crate::znode::workflow::client::ZnodeClient;
+use crate::znode::workflow::subtree_reader::read_acls;
 use crate::zookeeper::acl_text;
 
 pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &GetAclArgs) -> Result<(), Error> {

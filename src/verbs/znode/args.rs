@@ -11,13 +11,13 @@ use crate::ensemble::moment::RequestedMoment;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::flags::backup::parse_moment;
 use crate::flags::dry_run::DryRun;
-use crate::flags::exclusion::Exclusion;
 use crate::flags::value_parsers;
-use crate::flags::znode::FilterFlags;
-use crate::flags::znode::SessionFlags;
-use crate::flags::znode::TreeSource;
-use crate::flags::znode::byte_size;
 use crate::ui::Format;
+use crate::znode::flags::FilterFlags;
+use crate::znode::flags::SessionFlags;
+use crate::znode::flags::TreeSource;
+use crate::znode::flags::byte_size;
+use crate::znode::flags::exclusion::Exclusion;
 
 #[derive(Args, Debug)]
 pub(super) struct SessionArgs {

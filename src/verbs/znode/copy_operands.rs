@@ -8,7 +8,7 @@ use crate::flags::value_parsers;
 use crate::verbs::znode::args::CopyArgs;
 use crate::verbs::znode::args::ensemble_name;
 use crate::verbs::znode::args::znode_path;
-use crate::workflow::znode::copy::CopyLocation;
+use crate::znode::workflow::copy::CopyLocation;
 
 pub(super) struct CopyOperands<'a> {
     pub(super) ensemble: EnsembleName,

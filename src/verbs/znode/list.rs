@@ -11,14 +11,14 @@ use crate::ui::terminal::escape;
 use crate::verbs::znode::args::FindArgs;
 use crate::verbs::znode::args::ListArgs;
 use crate::verbs::znode::args::TreeArgs;
-use crate::view::znode::list::ZnodeList;
-use crate::workflow::znode::client::ZnodeClient;
-use crate::workflow::znode::find::Search;
-use crate::workflow::znode::find::search;
-use crate::workflow::znode::owners;
-use crate::workflow::znode::subtree_reader::WalkOptions;
-use crate::workflow::znode::subtree_reader::note_not_atomic;
-use crate::workflow::znode::subtree_reader::read_subtree;
+use crate::znode::view::list::ZnodeList;
+use crate::znode::workflow::client::ZnodeClient;
+use crate::znode::workflow::find::Search;
+use crate::znode::workflow::find::search;
+use crate::znode::workflow::owners;
+use crate::znode::workflow::subtree_reader::WalkOptions;
+use crate::znode::workflow::subtree_reader::note_not_atomic;
+use crate::znode::workflow::subtree_reader::read_subtree;
 use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// Prints lines as they come. Only a pipe is buffered, because it may get millions.

@@ -11,11 +11,11 @@ use crate::engine::Context;
 use crate::engine::member_lookup;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::flags::value_parsers;
-use crate::flags::znode::PasswordScheme;
-use crate::flags::znode::SessionFlags;
 use crate::ui::Ui;
-use crate::workflow::znode::client::ZnodeClient;
-use crate::workflow::znode::server_choice::Workload;
+use crate::znode::flags::PasswordScheme;
+use crate::znode::flags::SessionFlags;
+use crate::znode::workflow::client::ZnodeClient;
+use crate::znode::workflow::server_choice::Workload;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::reply;
 

@@ -8,10 +8,10 @@ use crate::verbs::znode::args::PathArgs;
 use crate::verbs::znode::args::SetQuotaArgs;
 use crate::verbs::znode::args::SubtreeArgs;
 use crate::verbs::znode::change::report;
-use crate::view::znode::quotas::QuotaList;
-use crate::view::znode::quotas::QuotaView;
-use crate::workflow::znode::client::ZnodeClient;
-use crate::workflow::znode::quotas;
+use crate::znode::view::quotas::QuotaList;
+use crate::znode::view::quotas::QuotaView;
+use crate::znode::workflow::client::ZnodeClient;
+use crate::znode::workflow::quotas;
 use crate::zookeeper::quota::QuotaChange;
 
 pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &SubtreeArgs) -> Result<(), Error> {

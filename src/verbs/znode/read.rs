@@ -8,12 +8,12 @@ use crate::ui::format::serialize;
 use crate::ui::terminal::escape;
 use crate::verbs::znode::args::ReadArgs;
 use crate::verbs::znode::args::WatchArgs;
-use crate::view::znode::detail::ZnodeView;
-use crate::view::znode::event::EventView;
-use crate::view::znode::owner::describe_owner;
-use crate::workflow::znode::client::ZnodeClient;
-use crate::workflow::znode::owners;
-use crate::workflow::znode::watch::follow;
+use crate::znode::view::detail::ZnodeView;
+use crate::znode::view::event::EventView;
+use crate::znode::view::owner::describe_owner;
+use crate::znode::workflow::client::ZnodeClient;
+use crate::znode::workflow::owners;
+use crate::znode::workflow::watch::follow;
 
 pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &ReadArgs) -> Result<(), Error> {
     if !args.output.is_human_readable() {

@@ -6,9 +6,9 @@ use crate::ui::Format;
 use crate::ui::format::json_stream;
 use crate::verbs::znode::args::UsageArgs;
 use crate::verbs::znode::list::note_walk;
-use crate::view::znode::usage::UsageView;
-use crate::workflow::znode::client::ZnodeClient;
-use crate::workflow::znode::usage::measure;
+use crate::znode::view::usage::UsageView;
+use crate::znode::workflow::client::ZnodeClient;
+use crate::znode::workflow::usage::measure;
 
 /// The number of subtrees in a table, without `--top`.
 const TABLE_ROWS: usize = 20;
