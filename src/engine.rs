@@ -4,7 +4,6 @@
 pub(crate) mod assumptions;
 pub(crate) mod client_session;
 pub(crate) mod cluster_defaults;
-pub(crate) mod copied_job;
 pub(crate) mod detailed_inspection;
 pub(crate) mod driver;
 pub(crate) mod ensemble_lookup;

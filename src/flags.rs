@@ -2,10 +2,8 @@
 
 pub(crate) mod apply_to_intent;
 pub(crate) mod backup;
-pub(crate) mod backup_schedule;
 pub(crate) mod config_file;
 pub(crate) mod create;
-pub(crate) mod cron;
 pub(crate) mod disks;
 pub(crate) mod dry_run;
 pub(crate) mod external_service;

@@ -43,6 +43,7 @@
 mod adopt;
 mod apply;
 mod archive;
+mod backup;
 mod cli;
 mod cluster;
 mod engine;

@@ -1,7 +1,6 @@
 //! The stable, versioned output types (`apiVersion: kubectl-zk/v1`) behind tables, JSON and YAML.
 //! Fields may be added, but never removed or changed in meaning.
 
-pub(crate) mod backup_contents;
 pub(crate) mod backup_summary;
 pub(crate) mod check;
 pub(crate) mod log_json_and_excerpts;

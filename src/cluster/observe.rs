@@ -14,7 +14,6 @@ pub(crate) mod failure_causes;
 pub(crate) mod handshakes;
 pub(crate) mod identity_secret;
 pub(crate) mod inheritance;
-pub(crate) mod known_users;
 pub(crate) mod lists;
 pub(crate) mod load_sampler;
 pub(crate) mod logs;

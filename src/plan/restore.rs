@@ -4,9 +4,7 @@
 //! No surviving data is changed or deleted until the new data is complete on the first disk and the
 //! announcement records that. No server runs until all disks with the old UUID are deleted.
 
-pub(crate) mod disk_comparison_doubts;
 pub(crate) mod earlier_uuid;
-pub(crate) mod simulate;
 pub(crate) mod step;
 
 use std::collections::BTreeMap;

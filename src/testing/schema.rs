@@ -7,10 +7,10 @@ use schemars::transform::RecursiveTransform;
 use serde_json::Value;
 
 use crate::apply::view::DiffView;
+use crate::backup::view::ContentsView;
 use crate::tools::view::connection::Connection;
 use crate::tools::view::exec_json::AnswerList;
 use crate::tools::view::top::TopView;
-use crate::view::backup_contents::ContentsView;
 use crate::view::backup_summary::BackupView;
 use crate::view::check::CheckView;
 use crate::view::log_json_and_excerpts::LogLine;

@@ -28,9 +28,10 @@ use crate::archive::destination::Sink;
 use crate::archive::input_source::BackupSource;
 use crate::archive::manifest::Manifest;
 use crate::archive::server_logs::READ_LOGS_NEEDS;
+use crate::backup::workflow::schedule::copied_job;
+use crate::backup::workflow::schedule::objects::BACKUP_NEEDS;
 use crate::cluster::Fault;
 use crate::engine::Context;
-use crate::engine::copied_job;
 use crate::engine::invocation::Invocation;
 use crate::engine::member_lookup;
 use crate::ensemble::EnsembleName;
@@ -49,7 +50,6 @@ pub(crate) use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::BackupCommand;
 use crate::verbs::backup::earlier_secrets::EarlierSecrets;
 use crate::verbs::backup::prune::prune;
-use crate::workflow::backup_schedule::objects::BACKUP_NEEDS;
 
 /// Examples and required permissions of `backup`.
 pub(crate) const VERB: VerbSpec = VerbSpec {

@@ -10,6 +10,12 @@ use crate::archive::capture::BackupCapture;
 use crate::archive::capture::require_leaders_digest;
 use crate::archive::saved_secrets;
 use crate::archive::saved_secrets::SavedSecrets;
+use crate::backup::workflow::restore::new_ensemble;
+use crate::backup::workflow::restore::permissions::RESTORE_NEEDS;
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::backup::workflow::restore::safety_backup;
+use crate::backup::workflow::restore::step_report::StepReport;
+use crate::backup::workflow::schedule::objects::BACKUP_NEEDS;
 use crate::cluster::Connection;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
@@ -26,13 +32,7 @@ use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
-use crate::workflow::backup_schedule::objects::BACKUP_NEEDS;
 use crate::workflow::create::permissions::CREATE_NEEDS;
-use crate::workflow::restore::new_ensemble;
-use crate::workflow::restore::permissions::RESTORE_NEEDS;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::safety_backup;
-use crate::workflow::restore::step_report::StepReport;
 
 /// Examples and required permissions of `clone`.
 pub(crate) const VERB: VerbSpec = VerbSpec {

@@ -5,6 +5,8 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::backup::workflow::restore::new_ensemble;
+use crate::backup::workflow::restore::step_report::StepReport;
 use crate::cluster::Cluster;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
@@ -35,8 +37,6 @@ use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::credentials::required_secrets;
-use crate::workflow::restore::new_ensemble;
-use crate::workflow::restore::step_report::StepReport;
 
 /// Examples and required permissions of `create`.
 pub(crate) const VERB: VerbSpec = VerbSpec {

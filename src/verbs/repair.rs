@@ -8,6 +8,8 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::backup::workflow::restore::in_place::InPlaceRestore;
+use crate::backup::workflow::restore::step_report::StepReport;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
@@ -44,8 +46,6 @@ use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
 use crate::workflow::change::Preview;
 use crate::workflow::credentials::required_secrets;
-use crate::workflow::restore::in_place::InPlaceRestore;
-use crate::workflow::restore::step_report::StepReport;
 
 /// Examples and required permissions of `repair`.
 pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {

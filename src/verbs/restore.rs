@@ -10,6 +10,15 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::archive::input_source::BackupSource;
+use crate::backup::workflow::restore::discard_old_data;
+use crate::backup::workflow::restore::in_place::InPlaceRestore;
+use crate::backup::workflow::restore::new_ensemble;
+use crate::backup::workflow::restore::permissions::RESTORE_NEEDS;
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::backup::workflow::restore::secrets_only::SecretRestore;
+use crate::backup::workflow::restore::step_report::StepReport;
+use crate::backup::workflow::restore::subtree;
+use crate::backup::workflow::restore::subtree::SubtreeOptions;
 use crate::cluster::change::delete::Kind as Of;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -37,15 +46,6 @@ use crate::flags::value_parsers::duration;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
-use crate::workflow::restore::discard_old_data;
-use crate::workflow::restore::in_place::InPlaceRestore;
-use crate::workflow::restore::new_ensemble;
-use crate::workflow::restore::permissions::RESTORE_NEEDS;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::secrets_only::SecretRestore;
-use crate::workflow::restore::step_report::StepReport;
-use crate::workflow::restore::subtree;
-use crate::workflow::restore::subtree::SubtreeOptions;
 
 /// Examples and required permissions of `restore`.
 pub(crate) const VERB: VerbSpec = VerbSpec {

@@ -1,9 +1,5 @@
 //! Keeps an existing backup schedule working when its ensemble changes.
 
-pub(crate) mod job_image;
-pub(crate) mod objects;
-pub(crate) mod preflight;
-
 use crate::cluster::Fault;
 use crate::cluster::observe::backup_schedule::ExistingSchedule;
 use crate::engine::Context;

@@ -58,7 +58,7 @@ pub(super) async fn require_all_consistent(
 }
 
 /// Refuses a security context that contradicts itself, unless admission corrects it.
-pub(super) async fn require_consistent(
+pub(crate) async fn require_consistent(
     context: &Context<'_>,
     ensemble: &Ensemble,
     pod: &Pod,

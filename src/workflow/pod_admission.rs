@@ -331,7 +331,7 @@ fn recreated_servers(steps: &[Step]) -> Vec<ServerId> {
 }
 
 /// Builds the StatefulSet's pod with the next ordinal, whose name is free.
-pub(super) fn trial_pod(
+pub(crate) fn trial_pod(
     set: Option<&StatefulSet>,
     template: Option<&PodTemplateSpec>,
 ) -> Option<Pod> {

@@ -12,6 +12,7 @@ use crate::adopt::manifest::trials::TRIAL;
 use crate::adopt::manifest::trials::dns_test_service;
 use crate::adopt::manifest::trials::image_puller;
 use crate::adopt::workflow::options::AdoptOptions;
+use crate::backup::take_safety_backup;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::fault::Fault;
 use crate::engine::Context;
@@ -29,7 +30,6 @@ use crate::observation::object_facts;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::poll;
-use crate::workflow::restore::safety_backup;
 
 /// The time allowed for a new record to resolve. It exceeds the usual caching of a missing name.
 const DNS_TIMEOUT: Duration = Duration::from_secs(90);
@@ -182,7 +182,7 @@ pub(super) async fn back_up(context: &Context<'_>, options: &AdoptOptions) -> Re
     let Some(folder) = &options.backup_folder else {
         return Ok(());
     };
-    let taken = safety_backup::take(
+    let taken = take_safety_backup(
         context,
         &options.source,
         folder,

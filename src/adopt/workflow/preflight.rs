@@ -35,6 +35,7 @@ use crate::adopt::plan::temporary_ids;
 use crate::adopt::workflow::inspection::inspect;
 use crate::adopt::workflow::login_secrets;
 use crate::adopt::workflow::options::AdoptOptions;
+use crate::backup::require_references;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::ensemble::Ensemble;
@@ -58,7 +59,6 @@ use crate::manifest::pod::ensemble_pod_labels;
 use crate::workflow::create::admission;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard;
-use crate::workflow::restore::settings_for_data::require_references;
 
 /// The result of the preflight for a source that can be adopted.
 pub(super) struct Prepared {

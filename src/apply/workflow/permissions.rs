@@ -1,5 +1,6 @@
 //! The permissions of the workflows that `apply` runs.
 
+use crate::backup::BACKUP_NEEDS;
 use crate::rights::groups::LIST_OBJECTS;
 use crate::rights::groups::PROBE_SERVERS;
 use crate::rights::groups::each;
@@ -9,7 +10,6 @@ use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::STATEFUL_SETS;
-use crate::workflow::backup_schedule::objects::BACKUP_NEEDS;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::create::permissions::LIST_LIMIT_RANGES;
 use crate::workflow::create::permissions::LIST_QUOTAS;

@@ -6,6 +6,13 @@ use k8s_openapi::api::batch::v1::CronJob;
 
 use crate::apply::plan::consent::Risk;
 use crate::archive::encryption::Recipients;
+use crate::backup::JobImage;
+use crate::backup::ScheduleFlags;
+use crate::backup::parse_schedule;
+use crate::backup::require_dependencies;
+use crate::backup::retention_flags;
+use crate::backup::schedule_documents;
+use crate::backup::schedule_objects;
 use crate::cluster::Env;
 use crate::cluster::change::backup_schedule::OBJECT_COUNT;
 use crate::engine::Context;
@@ -21,8 +28,6 @@ use crate::ensemble::observed::helper_trials::HELPER_REMEDY;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::backup_schedule;
-use crate::flags::backup_schedule::ScheduleFlags;
 use crate::flags::value_parsers;
 use crate::manifest::scheduled_backup_access::secrets_to_save;
 use crate::manifest::scheduled_backup_record::Declared;
@@ -30,10 +35,6 @@ use crate::manifest::scheduled_backup_record::declared_image;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::inherited_settings_checksum;
 use crate::manifest::scheduled_backup_record::schedule_flags;
-use crate::workflow::backup_schedule::job_image::JobImage;
-use crate::workflow::backup_schedule::objects::documents;
-use crate::workflow::backup_schedule::preflight::require_dependencies;
-use crate::workflow::backup_schedule::preflight::schedule_objects;
 use crate::workflow::helper_admission;
 
 /// The environment variable with the image of a schedule that declares none.
@@ -170,7 +171,7 @@ pub(super) async fn check_admission(
     };
     let job = cron_job(context, &ensemble.name, true).await?;
     let (flags, image) = resolve(arguments, job.as_ref())?;
-    if only_inherits(job.as_ref(), &backup_schedule::parse(arguments)?) {
+    if only_inherits(job.as_ref(), &parse_schedule(arguments)?) {
         return Ok(());
     }
     let schedule = flags.to_schedule(&ensemble.name, &context.cluster.namespace, &image);
@@ -216,7 +217,7 @@ pub(super) async fn threatened(
     let declared = declaration
         .backup
         .as_deref()
-        .map(backup_schedule::parse)
+        .map(parse_schedule)
         .transpose()?;
     let present = job.as_ref().and_then(existing_flags);
     Ok(present
@@ -260,12 +261,12 @@ async fn write(
     let registered = cluster
         .registered_secret_names(&cluster.namespace, name)
         .await?;
-    let mut objects = documents(&schedule, ensemble, &registered)?;
+    let mut objects = schedule_documents(&schedule, ensemble, &registered)?;
     if let Some(job) = objects.last_mut() {
         job["metadata"]["annotations"][INHERITED] =
             inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble).into();
     }
-    if only_inherits(job.as_ref(), &backup_schedule::parse(arguments)?)
+    if only_inherits(job.as_ref(), &parse_schedule(arguments)?)
         && let Err(error) = Box::pin(helper_admission::check_schedule(
             context, &schedule, ensemble,
         ))
@@ -307,7 +308,7 @@ pub(super) async fn cron_job(
 }
 
 fn existing_flags(job: &CronJob) -> Option<ScheduleFlags> {
-    backup_schedule::parse(&schedule_flags(job)?).ok()
+    parse_schedule(&schedule_flags(job)?).ok()
 }
 
 /// Returns the declared flags with the image filled in, and that image.
@@ -315,7 +316,7 @@ pub(super) fn resolve(
     arguments: &[String],
     job: Option<&CronJob>,
 ) -> Result<(ScheduleFlags, String), Error> {
-    let mut flags = backup_schedule::parse(arguments)?;
+    let mut flags = parse_schedule(arguments)?;
     Recipients::parse(&flags.encrypt_to)?;
     let (env, earlier) = (Env::from_process(), job.and_then(existing_flags));
     let given = flags.image.as_deref().or(env.any(&[IMAGE_VARIABLE]));
@@ -365,10 +366,8 @@ fn warn_of_risks(context: &Context<'_>, job: &CronJob, declared: &ScheduleFlags)
     let Some(earlier) = existing_flags(job) else {
         return;
     };
-    let retention = backup_schedule::retention_flags(earlier.keep, earlier.keep_days);
-    if declared.keep.or(declared.keep_days).is_none()
-        && retention != backup_schedule::retention_flags(None, None)
-    {
+    let retention = retention_flags(earlier.keep, earlier.keep_days);
+    if declared.keep.or(declared.keep_days).is_none() && retention != retention_flags(None, None) {
         context.ui.warning(&format!(
             "the schedule had {}; without spec.backup.keep or keepDays, the next job deletes the \
              backups that the default does not keep",

@@ -1,7 +1,6 @@
 //! Manages the claim and the helper pod with which a backup is restored before its ensemble exists.
 
 pub(super) mod helper_pod_state;
-pub(crate) mod in_place_objects;
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimSpec;
@@ -101,7 +100,11 @@ impl Cluster {
     }
 
     /// Annotates a claim. Returns false if it has changed since it was read.
-    async fn annotate(&self, claim: &PersistentVolumeClaim, marks: &Value) -> Result<bool, Fault> {
+    pub(crate) async fn annotate(
+        &self,
+        claim: &PersistentVolumeClaim,
+        marks: &Value,
+    ) -> Result<bool, Fault> {
         let patch = json!({"metadata": {
             "uid": claim.uid(),
             "resourceVersion": claim.resource_version(),

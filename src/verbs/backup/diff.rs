@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use crate::archive::capture::BackupCapture;
 use crate::archive::input_source::BackupSource;
 use crate::archive::tree_diff::TreeDiff;
+use crate::backup::cluster::known_users::known_users;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
@@ -79,9 +80,7 @@ async fn substitutes(context: &Context<'_>, name: &EnsembleName) -> Vec<String> 
     if !pods.any(|it| it.security.has_sasl) {
         return Vec::new();
     }
-    context
-        .cluster
-        .known_users(name)
+    known_users(context.cluster, name)
         .await
         .unwrap_or_default()
         .substitutes

@@ -5,6 +5,13 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::backup::flags::backup_schedule;
+use crate::backup::flags::backup_schedule::ScheduleFlags;
+use crate::backup::flags::backup_schedule::retention_flags;
+use crate::backup::workflow::schedule::job_image::JobImage;
+use crate::backup::workflow::schedule::objects::schedule_documents;
+use crate::backup::workflow::schedule::preflight::require_dependencies;
+use crate::backup::workflow::schedule::preflight::schedule_objects;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::file_warning::look_up_and_warn;
@@ -19,9 +26,6 @@ use crate::ensemble::store;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::backup_schedule;
-use crate::flags::backup_schedule::ScheduleFlags;
-use crate::flags::backup_schedule::retention_flags;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::manifest::scheduled_backup_objects::Schedule;
@@ -36,10 +40,6 @@ use crate::verbs::backup::args::LegacyScheduleArgs;
 use crate::verbs::backup::args::NONE;
 use crate::verbs::backup::schedule_settings;
 use crate::verbs::backup::secrets;
-use crate::workflow::backup_schedule::job_image::JobImage;
-use crate::workflow::backup_schedule::objects::documents;
-use crate::workflow::backup_schedule::preflight::require_dependencies;
-use crate::workflow::backup_schedule::preflight::schedule_objects;
 use crate::workflow::helper_admission;
 
 /// How long a dry run waits for the cluster, which is optional.
@@ -79,7 +79,7 @@ async fn set_schedule(
     let job = existing_job(context, name, flags.dry_run).await?;
     let current = job.as_ref().and_then(declared_image);
     let earlier = job.as_ref().and_then(schedule_flags);
-    let earlier = earlier.and_then(|it| backup_schedule::parse(&it).ok());
+    let earlier = earlier.and_then(|it| backup_schedule::parse_schedule(&it).ok());
     let image = match (
         JobImage::new(flags.image.as_deref(), RELEASE_IMAGE),
         current.as_deref(),
@@ -140,7 +140,7 @@ pub(super) fn print(ui: &Ui, args: &LegacyScheduleArgs, namespace: &str) -> Resu
     };
     let format = args.output.as_ref().unwrap_or(&Format::Yaml);
     value_parsers::check_image(schedule.image)?;
-    let documents = documents(
+    let documents = schedule_documents(
         &schedule,
         &Ensemble::new(args.name.clone()),
         &BTreeSet::new(),
@@ -182,7 +182,7 @@ async fn apply_schedule(
     let name = schedule.ensemble;
     let settings = settings(context, name, dry_run == DryRun::Client).await?;
     let registered = registered_secrets(context, schedule, dry_run).await?;
-    let documents = documents(schedule, &settings, &registered)?;
+    let documents = schedule_documents(schedule, &settings, &registered)?;
     let print = || {
         Ok(context.ui.data(&manifest_output::render_documents(
             &documents,

@@ -3,9 +3,9 @@
 use clap::ValueEnum as _;
 
 use crate::archive::encryption::Recipients;
+use crate::backup::flags::backup_schedule::ScheduleFlags;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::backup_schedule::ScheduleFlags;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::ScheduleSetting;

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use crate::backup::skip_large_sequence_gaps;
 use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
@@ -15,7 +16,6 @@ use crate::ui::format::serialize::RenderError;
 use crate::ui::terminal::escape;
 use crate::workflow::batched_writes;
 use crate::workflow::existing_znodes;
-use crate::workflow::restore::subtree::skip_large_sequence_gaps;
 use crate::znode::flags::exclusion::Exclusion;
 use crate::znode::workflow::client::ZnodeClient;
 use crate::znode::workflow::dry_run;

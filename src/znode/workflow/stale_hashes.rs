@@ -1,5 +1,6 @@
 //! Explains ACL entries that disagree with the users' Secrets, as they can after a restore.
 
+use crate::backup::known_users;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::security::SUPERUSER;
@@ -15,7 +16,7 @@ pub(crate) async fn read_users(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> (KnownUsers, Option<String>) {
-    let (users, why) = match context.cluster.known_users(name).await {
+    let (users, why) = match known_users(context.cluster, name).await {
         Ok(found) => (
             found.users,
             found

@@ -12,6 +12,8 @@ use crate::apply::flags::ensemble_file::spec::ClientCertificateSpec;
 use crate::apply::flags::ensemble_file::spec::MonitoringSpec;
 use crate::apply::flags::ensemble_file::spec::Spec;
 use crate::apply::flags::ensemble_file::spec::UserSpec;
+use crate::backup::ScheduleFlags;
+use crate::backup::parse_schedule;
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::client_secret::DEFAULT_DAYS;
 use crate::ensemble::certificate::client_secret::MAX_DAYS;
@@ -27,8 +29,6 @@ use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::backup_schedule;
-use crate::flags::backup_schedule::ScheduleFlags;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::pod_template;
 use crate::flags::security::existing_user_name;
@@ -182,7 +182,7 @@ fn backup(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
             ),
         );
     }
-    backup_schedule::parse(&given).map_err(arguments::problem)?;
+    parse_schedule(&given).map_err(arguments::problem)?;
     Ok(given)
 }
 

@@ -9,8 +9,8 @@ use serde_json::Value;
 use serde_json::json;
 
 use super::*;
+use crate::backup::ScheduleFlags;
 use crate::ensemble::Ensemble;
-use crate::flags::backup_schedule::ScheduleFlags;
 use crate::flags::create::EnsembleFlags;
 
 /// A file in which the fields of `spec` start in line 5.

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use clap::Parser;
 
+use crate::backup::flags::cron;
 use crate::cluster::bucket::s3_url::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
@@ -15,7 +16,6 @@ use crate::ensemble::store;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::S3EndpointFlags;
-use crate::flags::cron;
 use crate::flags::quantity;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::at_least_one;
@@ -60,7 +60,7 @@ pub(crate) struct ScheduleFlags {
 }
 
 /// Parses and validates the arguments that follow `backup NAME`.
-pub(crate) fn parse(arguments: &[String]) -> Result<ScheduleFlags, Error> {
+pub(crate) fn parse_schedule(arguments: &[String]) -> Result<ScheduleFlags, Error> {
     let flags = ScheduleFlags::try_parse_from(arguments).map_err(|error| {
         let text = error.to_string();
         let summary = text

@@ -1,5 +1,7 @@
 //! Creates the claim that a backup is restored to, or takes over the claim of an interrupted run.
 
+use crate::backup::workflow::restore::helper_pod::DiskHelper;
+use crate::backup::workflow::restore::helper_pod::with_rerun_hint;
 use crate::cluster::change::delete;
 use crate::cluster::change::restore_disk::RestoreClaimState;
 use crate::engine::Context;
@@ -9,8 +11,6 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims;
 use crate::poll;
-use crate::workflow::restore::helper_pod::DiskHelper;
-use crate::workflow::restore::helper_pod::with_rerun_hint;
 
 /// Creates or takes over the first claim and returns its name. Fails if any other object has the
 /// ensemble's name. A dry run fails in the same cases, and changes nothing.

@@ -1,6 +1,9 @@
 //! Keeps `restore --path` consistent with the change lease and the users' Secrets.
 
 use crate::archive::manifest::Manifest;
+use crate::backup::cluster::known_users::known_users;
+use crate::backup::workflow::restore::current_access::CurrentAccess;
+use crate::backup::workflow::restore::helper_pod::RERUN_HINT;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -8,8 +11,6 @@ use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::workflow::credentials::acl_rewrite;
-use crate::workflow::restore::current_access::CurrentAccess;
-use crate::workflow::restore::helper_pod::RERUN_HINT;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_repair::Evidence;
 use crate::zookeeper::snapshot::acl_usage::AclUsage;
@@ -50,7 +51,7 @@ impl<'a> SubtreeAccess<'a> {
         }
         let (mut usage, mut users) = (AclUsage::default(), KnownUsers::default());
         if seen.maker.is_none() && !before.by_name.is_empty() {
-            users = context.cluster.known_users(&seen.name).await?.users;
+            users = known_users(context.cluster, &seen.name).await?.users;
             let access = CurrentAccess::of_backup(context, seen, &before, manifest).await?;
             access.print();
             let repair = access.repair();
@@ -104,7 +105,7 @@ impl<'a> SubtreeAccess<'a> {
         if self.usage.by_name.is_empty() {
             return Ok(None);
         }
-        let users = self.context.cluster.known_users(name).await?.users;
+        let users = known_users(self.context.cluster, name).await?.users;
         Ok((users != self.users).then_some(users))
     }
 }

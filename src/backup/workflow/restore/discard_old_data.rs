@@ -2,6 +2,7 @@
 //! a server uses.
 
 use crate::archive::data_doubts::DataDoubts;
+use crate::backup::workflow::restore::step_report::StepReport;
 use crate::cluster::Fault;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
@@ -15,7 +16,6 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::plan::restore::step::RestoreStep;
 use crate::ui::format::units::size;
-use crate::workflow::restore::step_report::StepReport;
 
 /// Deletes the old data after confirmation. Fails unless server 1 is serving the new data.
 pub(crate) async fn run(

@@ -45,7 +45,7 @@ const JOB_NEEDS: &[Need] = &[
 const JOB: VerbSpec = VerbSpec::subcommand("backup.job", JOB_NEEDS);
 
 /// Builds the schedule's objects. The CronJob is last because its jobs depend on the others.
-pub(crate) fn documents(
+pub(crate) fn schedule_documents(
     schedule: &Schedule<'_>,
     settings: &Ensemble,
     registered: &BTreeSet<String>,

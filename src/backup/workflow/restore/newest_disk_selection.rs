@@ -11,7 +11,13 @@ use crate::archive::incomplete_data::Flaw;
 use crate::archive::input_source::BackupSource;
 use crate::archive::read_error::ReadError;
 use crate::archive::reader::Dataset;
-use crate::cluster::change::restore_disk::in_place_objects::RestoreObjects;
+use crate::backup::cluster::in_place_objects::RestoreObjects;
+use crate::backup::plan::disk_comparison_doubts;
+use crate::backup::plan::disk_comparison_doubts::DiskState;
+use crate::backup::plan::disk_comparison_doubts::Logs;
+use crate::backup::workflow::restore::helper_pod::DiskHelper;
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::backup::workflow::restore::settings_for_data;
 use crate::engine::Context;
 use crate::engine::private_file;
 use crate::ensemble::EnsembleName;
@@ -22,12 +28,6 @@ use crate::error::Kind;
 use crate::flags::file_argument::write_error;
 use crate::health::danger::Severity;
 use crate::manifest::restore_pods_and_claims;
-use crate::plan::restore::disk_comparison_doubts;
-use crate::plan::restore::disk_comparison_doubts::DiskState;
-use crate::plan::restore::disk_comparison_doubts::Logs;
-use crate::workflow::restore::helper_pod::DiskHelper;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::settings_for_data;
 
 /// The data read from one server's disk.
 pub(super) struct Survivor {

@@ -5,6 +5,17 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
 
+use crate::backup::cluster::known_users::secret_if_allowed;
+use crate::backup::workflow::restore::access_notes::AccessNotes;
+use crate::backup::workflow::restore::current_access::deletion_evidence;
+use crate::backup::workflow::restore::helper_pod::with_rerun_hint;
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::backup::workflow::restore::secret_choice::Candidates;
+use crate::backup::workflow::restore::secret_choice::ChosenSecrets;
+use crate::backup::workflow::restore::secret_choice::Origin;
+use crate::backup::workflow::restore::secret_choice::Unusable;
+use crate::backup::workflow::restore::secret_choice::is_identity;
+use crate::backup::workflow::restore::secret_choice::is_user_name;
 use crate::engine::Context;
 use crate::engine::id_generation::new_password;
 use crate::ensemble::Ensemble;
@@ -26,16 +37,6 @@ use crate::manifest::user_records::IdentityRecords;
 use crate::observation::object_facts;
 use crate::rights::requirement::required;
 use crate::workflow::permissions::require_permissions;
-use crate::workflow::restore::access_notes::AccessNotes;
-use crate::workflow::restore::current_access::deletion_evidence;
-use crate::workflow::restore::helper_pod::with_rerun_hint;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::secret_choice::Candidates;
-use crate::workflow::restore::secret_choice::ChosenSecrets;
-use crate::workflow::restore::secret_choice::Origin;
-use crate::workflow::restore::secret_choice::Unusable;
-use crate::workflow::restore::secret_choice::is_identity;
-use crate::workflow::restore::secret_choice::is_user_name;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_repair::Evidence;
 use crate::zookeeper::user_acls::KnownUsers;
@@ -96,7 +97,7 @@ impl NewCredentials {
 
         let (mut existing, mut forbidden) = (BTreeMap::new(), BTreeSet::new());
         for secret in names {
-            let found = cluster.secret_if_allowed(&secret, &mut forbidden).await?;
+            let found = secret_if_allowed(cluster, &secret, &mut forbidden).await?;
             existing.extend(found.map(|it| (secret, it)));
         }
         let candidates = Candidates {

@@ -11,15 +11,15 @@ use crate::archive::capture::require_exact;
 use crate::archive::capture::require_leaders_digest;
 use crate::archive::destination::BackupDestination;
 use crate::archive::destination::DestinationOptions;
+use crate::backup::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::error::Error;
-use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::saved_tree::TreeSaver;
 
 /// Writes an exact backup to `folder`, under a name that `backup --keep` never deletes.
-pub(crate) async fn take(
+pub(crate) async fn take_safety_backup(
     context: &Context<'_>,
     name: &EnsembleName,
     folder: &Path,

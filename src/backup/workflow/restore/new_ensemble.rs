@@ -4,6 +4,14 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::archive::input_source::BackupSource;
+use crate::backup::workflow::restore::first_disk;
+use crate::backup::workflow::restore::new_credentials::NewCredentials;
+use crate::backup::workflow::restore::preflight::check_can_start;
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::backup::workflow::restore::secret_choice::Origin;
+use crate::backup::workflow::restore::settings_for_data;
+use crate::backup::workflow::restore::settings_for_data::ExplicitSettings;
+use crate::backup::workflow::restore::step_report::StepReport;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::engine::cluster_defaults::with_existing_defaults;
@@ -29,14 +37,6 @@ use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::permissions::require_permissions;
-use crate::workflow::restore::first_disk;
-use crate::workflow::restore::new_credentials::NewCredentials;
-use crate::workflow::restore::preflight::check_can_start;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::secret_choice::Origin;
-use crate::workflow::restore::settings_for_data;
-use crate::workflow::restore::settings_for_data::ExplicitSettings;
-use crate::workflow::restore::step_report::StepReport;
 
 /// Reads the backup of `create --from` and passes it to `restore_first_disk`.
 pub(crate) async fn from_file(

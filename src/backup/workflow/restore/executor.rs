@@ -3,9 +3,19 @@
 use std::path::Path;
 use std::time::Duration;
 
+use crate::backup::cluster::in_place_objects::RestoreObjects;
+use crate::backup::cluster::in_place_objects::create_first_disk;
+use crate::backup::cluster::in_place_objects::mark_seeded;
+use crate::backup::cluster::in_place_objects::restore_objects;
+use crate::backup::cluster::in_place_objects::set_identity_uuid;
+use crate::backup::workflow::restore::current_access::CurrentAccess;
+use crate::backup::workflow::restore::helper_pod::DiskHelper;
+use crate::backup::workflow::restore::newest_disk_selection::newest_survivor;
+use crate::backup::workflow::restore::newest_disk_selection::stale_disks_error;
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::backup::workflow::restore::step_report::StepReport;
 use crate::cluster::Fault;
 use crate::cluster::change::apply::options::ApplyOptions;
-use crate::cluster::change::restore_disk::in_place_objects::RestoreObjects;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::driver::control_loop::Decision;
 use crate::engine::driver::control_loop::Reconciler;
@@ -26,12 +36,6 @@ use crate::plan::restore::Data;
 use crate::plan::restore::Next;
 use crate::poll;
 use crate::poll::Pace;
-use crate::workflow::restore::current_access::CurrentAccess;
-use crate::workflow::restore::helper_pod::DiskHelper;
-use crate::workflow::restore::newest_disk_selection::newest_survivor;
-use crate::workflow::restore::newest_disk_selection::stale_disks_error;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::step_report::StepReport;
 
 /// The interval at which the lease is checked for renewal.
 const RENEW_INTERVAL: Duration = Duration::from_secs(15);
@@ -108,7 +112,7 @@ impl RestoreReconciler<'_> {
             Next::Read(_) => self.data = Data::Read,
             Next::Drop(ids) => ignore_stale(cluster.remove_all(&found.disks(ids)).await)?,
             Next::Make => {
-                cluster.create_first_disk(self.helper.ensemble).await?;
+                create_first_disk(cluster, self.helper.ensemble).await?;
                 self.data = Data::Made;
             }
             Next::GiveUp => {
@@ -130,7 +134,7 @@ impl RestoreReconciler<'_> {
                 self.helper.swap(&seeded.uuid).await?;
                 self.mark(found, seeded).await?;
             }
-            Next::Fence(uuid) => ignore_stale(cluster.set_identity_uuid(found, uuid).await)?,
+            Next::Fence(uuid) => ignore_stale(set_identity_uuid(cluster, found, uuid).await)?,
             Next::Start(_) => {
                 self.helper.delete_pod_and_wait().await?;
                 hand_over_to_create(self.lease).await?;
@@ -143,14 +147,13 @@ impl RestoreReconciler<'_> {
     /// swap would therefore outdate every observation, so only the claim is read again.
     async fn mark(&self, found: &RestoreObjects, seeded: &Seeded) -> Result<(), Error> {
         let (cluster, ensemble) = (self.helper.context.cluster, self.helper.ensemble);
-        if cluster.mark_seeded(found, ensemble, seeded).await? {
+        if mark_seeded(cluster, found, ensemble, seeded).await? {
             return Ok(());
         }
         let again = || async {
-            let now = cluster.restore_objects(&ensemble.name).await?;
+            let now = restore_objects(cluster, &ensemble.name).await?;
             self.helper.check_ownership().await?;
-            Ok(cluster
-                .mark_seeded(&now, ensemble, seeded)
+            Ok(mark_seeded(cluster, &now, ensemble, seeded)
                 .await?
                 .then_some(()))
         };
@@ -187,7 +190,7 @@ impl Reconciler for RestoreReconciler<'_> {
             self.prepare().await?;
         }
         let cluster = self.helper.context.cluster;
-        let objects = cluster.restore_objects(&self.helper.ensemble.name).await?;
+        let objects = restore_objects(cluster, &self.helper.ensemble.name).await?;
         self.helper.check_ownership().await?;
         let next = restore::next(&self.lease.change(), &objects.restore_state(), &self.data);
         Ok(Decision::Do(next, objects))

@@ -5,6 +5,9 @@ use std::path::Path;
 use futures::future::join_all;
 
 use crate::archive::manifest::Manifest;
+use crate::backup::workflow::restore::permissions::IN_PLACE_NEEDS;
+use crate::backup::workflow::restore::permissions::RESTORE_NEEDS;
+use crate::backup::workflow::restore::prompt_znode_counts;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::refusal_hints::create::create_refusal_error;
@@ -29,9 +32,6 @@ use crate::plan::restore::Refusal;
 use crate::view::backup_summary::describe_past;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::permissions::require_permissions;
-use crate::workflow::restore::permissions::IN_PLACE_NEEDS;
-use crate::workflow::restore::permissions::RESTORE_NEEDS;
-use crate::workflow::restore::prompt_znode_counts;
 use crate::zookeeper::zxid_from_logged_votes;
 use crate::zookeeper::zxid_from_logged_votes::Vote;
 

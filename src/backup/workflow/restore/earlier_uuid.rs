@@ -3,6 +3,10 @@
 
 use std::time::Duration;
 
+use crate::backup::cluster::in_place_objects::restore_objects;
+use crate::backup::cluster::in_place_objects::set_identity_uuid;
+use crate::backup::workflow::restore::executor::hand_over_to_create;
+use crate::backup::workflow::restore::executor::ignore_stale;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
@@ -20,8 +24,6 @@ use crate::error::Kind;
 use crate::plan::restore::earlier_uuid::EarlierUuid;
 use crate::plan::restore::step::RestoreStep;
 use crate::poll;
-use crate::workflow::restore::executor::hand_over_to_create;
-use crate::workflow::restore::executor::ignore_stale;
 
 pub(super) fn consequences(ensemble: &Ensemble, earlier: &EarlierUuid) -> String {
     let access = if ensemble.security.has_client_credentials() {
@@ -85,7 +87,7 @@ async fn advance(
     lease: &ChangeLease<'_>,
 ) -> Result<Option<()>, Error> {
     let cluster = context.cluster;
-    let found = cluster.restore_objects(&ensemble.name).await?;
+    let found = restore_objects(cluster, &ensemble.name).await?;
     if !lease.is_held().await {
         return Err(lease::preempted_error(context, &ensemble.name, "repair").await);
     }
@@ -99,7 +101,7 @@ async fn advance(
     } else {
         // The seal keeps a server with an empty disk from voting.
         cluster.seal(ensemble, ApplyOptions::default()).await?;
-        cluster.set_identity_uuid(&found, &earlier.uuid).await
+        set_identity_uuid(cluster, &found, &earlier.uuid).await
     };
     ignore_stale(result)?;
     Ok(None)

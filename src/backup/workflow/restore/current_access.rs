@@ -7,7 +7,13 @@ use k8s_openapi::api::core::v1::Secret;
 
 use crate::archive::manifest::Manifest;
 use crate::archive::saved_secrets::SavedSecrets;
-use crate::cluster::observe::known_users::UserSecrets;
+use crate::backup::cluster::known_users::UserSecrets;
+use crate::backup::cluster::known_users::known_users;
+use crate::backup::cluster::known_users::secret_if_allowed;
+use crate::backup::workflow::restore::access_notes::AccessNotes;
+use crate::backup::workflow::restore::secret_choice::copy_of;
+use crate::backup::workflow::restore::secret_choice::is_login;
+use crate::backup::workflow::restore::secret_choice::is_user_name;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -21,10 +27,6 @@ use crate::manifest::user_records::digest_ids;
 use crate::observation::object_facts;
 use crate::workflow::backup_schedule;
 use crate::workflow::credentials::acl_rewrite::superuser_session;
-use crate::workflow::restore::access_notes::AccessNotes;
-use crate::workflow::restore::secret_choice::copy_of;
-use crate::workflow::restore::secret_choice::is_login;
-use crate::workflow::restore::secret_choice::is_user_name;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
@@ -113,10 +115,7 @@ impl<'a> CurrentAccess<'a> {
         {
             for user in &former {
                 let (secret, forbidden) = (name.user_secret(user), &mut access.secrets.forbidden);
-                let secret = context
-                    .cluster
-                    .secret_if_allowed(&secret, forbidden)
-                    .await?;
+                let secret = secret_if_allowed(context.cluster, &secret, forbidden).await?;
                 // A deletion would have removed the plugin's Secret, so only the list was lost.
                 if !secret.is_some_and(|it| object_facts::is_ours(&it.metadata, name)) {
                     users.deleted.insert(user.clone());
@@ -135,7 +134,7 @@ impl<'a> CurrentAccess<'a> {
     async fn read(notes: AccessNotes<'a>, has_users: bool) -> Result<Self, Error> {
         Ok(Self {
             secrets: if has_users {
-                notes.context.cluster.known_users(notes.name).await?
+                known_users(notes.context.cluster, notes.name).await?
             } else {
                 UserSecrets::default()
             },
@@ -267,7 +266,7 @@ impl<'a> CurrentAccess<'a> {
             .collect();
         for user in self.without_password() {
             let (secret, forbidden) = (name.user_secret(&user), &mut self.secrets.forbidden);
-            let existing = cluster.secret_if_allowed(&secret, forbidden).await?;
+            let existing = secret_if_allowed(cluster, &secret, forbidden).await?;
             let loaded = ensemble.security.sasl_users.get(&user);
             let copy = saved.users.get(&user).filter(|it| {
                 loaded.is_none_or(|loaded| *loaded == credential_secrets::password_revision(it))

@@ -76,72 +76,70 @@ impl RestoreObjects {
     }
 }
 
-impl Cluster {
-    /// Reads the StatefulSets first, then their pods, then the claims and the Secret that pods use.
-    pub(crate) async fn restore_objects(
-        &self,
-        name: &EnsembleName,
-    ) -> Result<RestoreObjects, Fault> {
-        let sets = self
-            .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
+/// Reads the StatefulSets first, then their pods, then the claims and the Secret that pods use.
+pub(crate) async fn restore_objects(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<RestoreObjects, Fault> {
+    let sets = cluster
+        .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
+        .await?;
+    let pods = cluster.remaining_pods(name).await?;
+    let claims: Vec<PersistentVolumeClaim> = cluster.list_own(name).await?;
+    let claims = claims
+        .into_iter()
+        .filter_map(|it| Some((server_of_disk(&it, name)?, it)))
+        .collect();
+    Ok(RestoreObjects {
+        sets,
+        pods,
+        claims,
+        secret: cluster.get(&name.identity()).await?,
+    })
+}
+
+/// Creates the first disk.
+pub(crate) async fn create_first_disk(cluster: &Cluster, ensemble: &Ensemble) -> Result<(), Fault> {
+    if let Some(claim) = empty_claim(ensemble) {
+        cluster.api().create(&PostParams::default(), &claim).await?;
+    }
+    Ok(())
+}
+
+/// Marks the seeded disk, if it still exists, with its UUID and server 1 as the only voter. Returns
+/// false if the claim has changed. The disk may be new, so it also gets the intent, which `create`
+/// needs if the ensemble is deleted before its servers have started.
+pub(crate) async fn mark_seeded(
+    cluster: &Cluster,
+    found: &RestoreObjects,
+    ensemble: &Ensemble,
+    seeded: &Seeded,
+) -> Result<bool, Fault> {
+    let first = found.claims.get(&ServerId::any(1));
+    let Some(claim) = first.filter(|it| it.uid().as_ref() == Some(&seeded.disk)) else {
+        return Ok(true);
+    };
+    let intent = serde_json::to_string(ensemble);
+    let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
+    let marks = json!({labels::FOUNDED: seeded.uuid, labels::VOTERS: "1", labels::INTENT: intent});
+    cluster.annotate(claim, &marks).await
+}
+
+/// Sets the UUID in the identity Secret, and keeps the password.
+pub(crate) async fn set_identity_uuid(
+    cluster: &Cluster,
+    found: &RestoreObjects,
+    uuid: &str,
+) -> Result<(), Fault> {
+    if let Some(secret) = &found.secret {
+        let patch = Patch::Merge(json!({
+            "metadata": {"uid": secret.uid(), "resourceVersion": secret.resource_version()},
+            "data": {identity_secret::ENSEMBLE: ByteString(uuid.into())},
+        }));
+        cluster
+            .api::<Secret>()
+            .patch(&secret.name_any(), &PatchParams::default(), &patch)
             .await?;
-        let pods = self.remaining_pods(name).await?;
-        let claims: Vec<PersistentVolumeClaim> = self.list_own(name).await?;
-        let claims = claims
-            .into_iter()
-            .filter_map(|it| Some((server_of_disk(&it, name)?, it)))
-            .collect();
-        Ok(RestoreObjects {
-            sets,
-            pods,
-            claims,
-            secret: self.get(&name.identity()).await?,
-        })
     }
-
-    /// Creates the first disk.
-    pub(crate) async fn create_first_disk(&self, ensemble: &Ensemble) -> Result<(), Fault> {
-        if let Some(claim) = empty_claim(ensemble) {
-            self.api().create(&PostParams::default(), &claim).await?;
-        }
-        Ok(())
-    }
-
-    /// Marks the seeded disk, if it still exists, with its UUID and server 1 as the only voter. Returns
-    /// false if the claim has changed. The disk may be new, so it also gets the intent, which `create`
-    /// needs if the ensemble is deleted before its servers have started.
-    pub(crate) async fn mark_seeded(
-        &self,
-        found: &RestoreObjects,
-        ensemble: &Ensemble,
-        seeded: &Seeded,
-    ) -> Result<bool, Fault> {
-        let first = found.claims.get(&ServerId::any(1));
-        let Some(claim) = first.filter(|it| it.uid().as_ref() == Some(&seeded.disk)) else {
-            return Ok(true);
-        };
-        let intent = serde_json::to_string(ensemble);
-        let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
-        let marks =
-            json!({labels::FOUNDED: seeded.uuid, labels::VOTERS: "1", labels::INTENT: intent});
-        self.annotate(claim, &marks).await
-    }
-
-    /// Sets the UUID in the identity Secret, and keeps the password.
-    pub(crate) async fn set_identity_uuid(
-        &self,
-        found: &RestoreObjects,
-        uuid: &str,
-    ) -> Result<(), Fault> {
-        if let Some(secret) = &found.secret {
-            let patch = Patch::Merge(json!({
-                "metadata": {"uid": secret.uid(), "resourceVersion": secret.resource_version()},
-                "data": {identity_secret::ENSEMBLE: ByteString(uuid.into())},
-            }));
-            self.api::<Secret>()
-                .patch(&secret.name_any(), &PatchParams::default(), &patch)
-                .await?;
-        }
-        Ok(())
-    }
+    Ok(())
 }

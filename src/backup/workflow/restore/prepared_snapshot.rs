@@ -14,6 +14,9 @@ use crate::archive::reader::Dataset;
 use crate::archive::reader::Summary;
 use crate::archive::saved_secrets::SavedSecrets;
 use crate::archive::temp_file::TempFile;
+use crate::backup::cluster::known_users::secret_if_allowed;
+use crate::backup::workflow::restore::helper_pod::DiskHelper;
+use crate::backup::workflow::restore::origin;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -32,8 +35,6 @@ use crate::manifest::restore_pods_and_claims::FillParams;
 use crate::ui::Ui;
 use crate::view::backup_summary::FileView;
 use crate::view::backup_summary::Source;
-use crate::workflow::restore::helper_pod::DiskHelper;
-use crate::workflow::restore::origin;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_usage::AclUsage;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
@@ -154,11 +155,11 @@ impl PreparedSnapshot {
             security.tls_names.clear();
         }
         let keeps_certificate = match &security.tls_secret {
-            Some(secret) if is_successor => context
-                .cluster
-                .secret_if_allowed(secret, &mut BTreeSet::new())
-                .await?
-                .is_some(),
+            Some(secret) if is_successor => {
+                secret_if_allowed(context.cluster, secret, &mut BTreeSet::new())
+                    .await?
+                    .is_some()
+            }
             _ => false,
         };
         if let Some(secret) = security.tls_secret.take_if(|_| !keeps_certificate) {

@@ -5,6 +5,14 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
 
+use crate::backup::cluster::in_place_objects::restore_objects;
+use crate::backup::workflow::restore::helper_pod::with_rerun_hint;
+use crate::backup::workflow::restore::missing_secrets;
+use crate::backup::workflow::restore::missing_secrets::MissingSecrets;
+use crate::backup::workflow::restore::missing_secrets::Scope;
+use crate::backup::workflow::restore::preflight::check_refusal;
+use crate::backup::workflow::restore::preflight::check_typed_name;
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::ensemble_lookup::require_managed;
@@ -31,13 +39,6 @@ use crate::plan::restore::Phase;
 use crate::view::steps::StepView;
 use crate::view::steps::StepsView;
 use crate::workflow::backup_schedule;
-use crate::workflow::restore::helper_pod::with_rerun_hint;
-use crate::workflow::restore::missing_secrets;
-use crate::workflow::restore::missing_secrets::MissingSecrets;
-use crate::workflow::restore::missing_secrets::Scope;
-use crate::workflow::restore::preflight::check_refusal;
-use crate::workflow::restore::preflight::check_typed_name;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 
 pub(crate) struct SecretRestore<'a> {
     pub(crate) context: &'a Context<'a>,
@@ -169,7 +170,7 @@ impl SecretRestore<'_> {
             ..ChangeGoal::of(Operation::Restore)
         };
         let seen = require_managed(context, self.name, action).await?;
-        let objects = context.cluster.restore_objects(self.name).await?;
+        let objects = restore_objects(context.cluster, self.name).await?;
         let refusal = match Phase::of(&goal, &seen, &objects.restore_state()) {
             Phase::Fresh => restore::refusal(&goal, &seen),
             Phase::Committed(_) => restore::unreachable_refusal(&seen),

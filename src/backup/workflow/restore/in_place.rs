@@ -3,6 +3,21 @@
 
 use std::time::Duration;
 
+use crate::backup::cluster::in_place_objects::restore_objects;
+use crate::backup::plan::simulate::predict_steps;
+use crate::backup::workflow::restore::current_access::CurrentAccess;
+use crate::backup::workflow::restore::earlier_uuid;
+use crate::backup::workflow::restore::executor::RestoreReconciler;
+use crate::backup::workflow::restore::executor::hand_over_to_create;
+use crate::backup::workflow::restore::helper_pod::DiskHelper;
+use crate::backup::workflow::restore::helper_pod::Ownership;
+use crate::backup::workflow::restore::helper_pod::RERUN_HINT;
+use crate::backup::workflow::restore::newest_disk_selection::stale_disks_error;
+use crate::backup::workflow::restore::preflight;
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::backup::workflow::restore::safety_backup;
+use crate::backup::workflow::restore::settings_for_data;
+use crate::backup::workflow::restore::step_report::StepReport;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
@@ -32,25 +47,11 @@ use crate::plan::restore::Refusal;
 use crate::plan::restore::RestoreState;
 use crate::plan::restore::UndoRefusal;
 use crate::plan::restore::earlier_uuid::EarlierUuid;
-use crate::plan::restore::simulate::predict_steps;
 use crate::plan::restore::step::RestoreStep;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard;
-use crate::workflow::restore::current_access::CurrentAccess;
-use crate::workflow::restore::earlier_uuid;
-use crate::workflow::restore::executor::RestoreReconciler;
-use crate::workflow::restore::executor::hand_over_to_create;
-use crate::workflow::restore::helper_pod::DiskHelper;
-use crate::workflow::restore::helper_pod::Ownership;
-use crate::workflow::restore::helper_pod::RERUN_HINT;
-use crate::workflow::restore::newest_disk_selection::stale_disks_error;
-use crate::workflow::restore::preflight;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::safety_backup;
-use crate::workflow::restore::settings_for_data;
-use crate::workflow::restore::step_report::StepReport;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 
 /// The cleanup timeout. It is short because the user who interrupted the command is waiting.
@@ -91,7 +92,7 @@ impl InPlaceRestore<'_> {
         let context = self.context;
         let attempt = Attempt::of(what);
         let seen = require_managed(context, self.name, what).await?;
-        let objects = context.cluster.restore_objects(self.name).await?;
+        let objects = restore_objects(context.cluster, self.name).await?;
         let sets = objects.sets.iter().map(ToString::to_string);
         self.report.stateful_sets.replace(sets.collect());
         let state = objects.restore_state();
@@ -388,7 +389,7 @@ impl InPlaceRestore<'_> {
                 ))
                 .await
             } else {
-                Box::pin(safety_backup::take(
+                Box::pin(safety_backup::take_safety_backup(
                     context,
                     self.name,
                     folder,
@@ -428,7 +429,9 @@ impl InPlaceRestore<'_> {
             return Ok(Exit::Success);
         }
         // Pin the UUID, because another restore may finish before the servers are started.
-        let state = context.cluster.restore_objects(name).await?.restore_state();
+        let state = restore_objects(context.cluster, name)
+            .await?
+            .restore_state();
         let old = state.uuid();
         if let Some((id, _)) = state.disks.iter().find(|(_, it)| it.going) {
             let question = format!(

@@ -2,22 +2,22 @@
 
 use std::time::Duration;
 
+use crate::backup::workflow::restore::helper_pod::DiskHelper;
+use crate::backup::workflow::restore::helper_pod::Ownership;
+use crate::backup::workflow::restore::helper_pod::claim_lost_error;
+use crate::backup::workflow::restore::helper_pod::with_rerun_hint;
+use crate::backup::workflow::restore::new_credentials::NewCredentials;
+use crate::backup::workflow::restore::preflight::check_can_fill;
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::backup::workflow::restore::step_report::StepReport;
+use crate::backup::workflow::restore::volume_claim::prepare_claim;
+use crate::backup::workflow::restore::volume_claim::require_name_free;
 use crate::engine::Context;
 use crate::engine::id_generation::new_uuid;
 use crate::ensemble::Ensemble;
 use crate::error::Error;
 use crate::plan::restore::step::RestoreStep;
 use crate::poll;
-use crate::workflow::restore::helper_pod::DiskHelper;
-use crate::workflow::restore::helper_pod::Ownership;
-use crate::workflow::restore::helper_pod::claim_lost_error;
-use crate::workflow::restore::helper_pod::with_rerun_hint;
-use crate::workflow::restore::new_credentials::NewCredentials;
-use crate::workflow::restore::preflight::check_can_fill;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::step_report::StepReport;
-use crate::workflow::restore::volume_claim::prepare_claim;
-use crate::workflow::restore::volume_claim::require_name_free;
 
 /// Creates, fills and marks the first disk. Returns the new ensemble's UUID.
 pub(super) async fn write(

@@ -5,6 +5,11 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Secret;
 
+use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::backup::workflow::restore::secret_choice::copy_of;
+use crate::backup::workflow::restore::secret_choice::is_user_name;
+use crate::backup::workflow::restore::secret_evidence;
+use crate::backup::workflow::restore::secret_evidence::Evidence;
 use crate::engine::Context;
 use crate::engine::id_generation::new_identity;
 use crate::ensemble::Ensemble;
@@ -29,11 +34,6 @@ use crate::plan::certificates::CertificateAction;
 use crate::plan::certificates::CertificateStep;
 use crate::plan::certificates::ClientStep;
 use crate::workflow::credentials::certificate_issuer::secret_after;
-use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::secret_choice::copy_of;
-use crate::workflow::restore::secret_choice::is_user_name;
-use crate::workflow::restore::secret_evidence;
-use crate::workflow::restore::secret_evidence::Evidence;
 
 #[derive(Default)]
 pub(super) struct MissingSecrets {

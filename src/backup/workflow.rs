@@ -1,0 +1,4 @@
+//! The procedures that schedule backups and restore them.
+
+pub(crate) mod restore;
+pub(crate) mod schedule;
