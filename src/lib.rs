@@ -58,6 +58,7 @@ mod poll;
 mod rights;
 #[cfg(test)]
 mod sample;
+mod security;
 #[doc(hidden)]
 pub mod testing;
 mod tools;

@@ -26,7 +26,6 @@ pub(crate) mod simulate;
 pub(crate) mod step;
 pub(crate) mod tls_migration;
 pub(crate) mod unattended;
-pub(crate) mod user;
 
 #[cfg(test)]
 mod tests;

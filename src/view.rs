@@ -11,8 +11,6 @@ pub(crate) mod status;
 pub(crate) mod status_list;
 pub(crate) mod steps;
 pub(crate) mod subtree_usage;
-pub(crate) mod tls_status;
-pub(crate) mod users;
 pub(crate) mod version;
 
 /// The version of every view.

@@ -18,5 +18,4 @@ pub(crate) mod saved_tree;
 pub(crate) mod scale;
 pub(crate) mod trial_pod;
 pub(crate) mod update;
-pub(crate) mod user;
 pub(crate) mod write_limits;

@@ -8,6 +8,8 @@ use serde_json::Value;
 
 use crate::apply::view::DiffView;
 use crate::backup::view::ContentsView;
+use crate::security::view::tls_status::TlsStatus;
+use crate::security::view::users::UserList;
 use crate::tools::view::connection::Connection;
 use crate::tools::view::exec_json::AnswerList;
 use crate::tools::view::top::TopView;
@@ -18,8 +20,6 @@ use crate::view::preflight::PreflightView;
 use crate::view::status::EnsembleStatus;
 use crate::view::status_list::EnsembleList;
 use crate::view::steps::StepsView;
-use crate::view::tls_status::TlsStatus;
-use crate::view::users::UserList;
 use crate::view::version::VersionView;
 use crate::znode::view::acls::AclList;
 use crate::znode::view::acls::AuditView;

@@ -25,8 +25,8 @@ use crate::health::finding::Finding;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::security::view::tls_status::TlsStatus;
 use crate::ui::Format;
-use crate::view::tls_status::TlsStatus;
 use crate::workflow::permissions::READ_CERTIFICATES;
 use crate::workflow::permissions::TLS_NEEDS;
 

@@ -34,13 +34,13 @@ use crate::health::checks::users;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::security::view::users::UserList;
+use crate::security::view::users::UserView;
+use crate::security::workflow::superuser_rotation;
+use crate::security::workflow::user;
+use crate::security::workflow::user::account::UserChange;
 use crate::ui::Format;
-use crate::view::users::UserList;
-use crate::view::users::UserView;
-use crate::workflow::credentials::superuser_rotation;
 use crate::workflow::permissions::USER_NEEDS;
-use crate::workflow::user;
-use crate::workflow::user::account::UserChange;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "user",

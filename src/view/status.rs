@@ -242,7 +242,7 @@ impl EnsembleStatus {
 }
 
 impl FindingView {
-    pub(super) fn new(finding: &Finding) -> Self {
+    pub(crate) fn new(finding: &Finding) -> Self {
         Self {
             id: finding.id,
             severity: finding.severity.as_str(),
@@ -264,7 +264,7 @@ impl FindingView {
     }
 
     /// Renders the message, the fix and the log excerpt.
-    pub(super) fn lines(&self, look: TextOptions) -> String {
+    pub(crate) fn lines(&self, look: TextOptions) -> String {
         if self.is_cause {
             return String::new();
         }

@@ -4,9 +4,7 @@ pub(crate) mod acl_rewrite;
 pub(crate) mod certificate_checks;
 pub(crate) mod certificate_issuer;
 pub(crate) mod certificate_rotation;
-pub(crate) mod client_files;
 pub(crate) mod required_secrets;
-pub(crate) mod superuser_rotation;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod user_paths;

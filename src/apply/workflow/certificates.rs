@@ -28,13 +28,13 @@ use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::observation::object_facts;
 use crate::plan::certificates::Rotation;
+use crate::security::ClientFiles;
+use crate::security::existing_secret;
+use crate::security::renewed_trust;
+use crate::security::require_authority;
+use crate::security::write_secret;
 use crate::workflow::credentials::certificate_rotation::CertificateRun;
 use crate::workflow::credentials::certificate_rotation::simulate;
-use crate::workflow::credentials::client_files::ClientFiles;
-use crate::workflow::credentials::client_files::existing_secret;
-use crate::workflow::credentials::client_files::renewed_trust;
-use crate::workflow::credentials::client_files::require_authority;
-use crate::workflow::credentials::client_files::write_secret;
 
 /// The time before a CA's expiry from which `apply` warns. Every client must restart within it.
 const CA_WARNING_SECONDS: i64 = 180 * DAY_SECONDS;

@@ -34,12 +34,12 @@ use crate::error::Error;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::check_release;
 use crate::plan::unattended::ownership::foreign_change;
+use crate::security::sasl_clients;
 use crate::ui::PromptError;
 use crate::workflow::create;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::scale;
 use crate::workflow::update;
-use crate::workflow::user::connected;
 
 /// Refuses if the unfinished change of another command is in the way.
 pub(super) async fn check_other_change(
@@ -360,7 +360,7 @@ pub(super) async fn warn_of_connected_users(context: &Context<'_>, survey: &Surv
     };
     for change in survey.users.iter().filter(|it| it.action == Action::Delete) {
         let user = change.subject.trim_start_matches("user/");
-        if let Some(clients) = Box::pin(connected::sasl_clients(context, seen, user)).await {
+        if let Some(clients) = Box::pin(sasl_clients(context, seen, user)).await {
             context.ui.warning(&format!(
                 "deleting user {user} locks out these connected clients: {clients}"
             ));

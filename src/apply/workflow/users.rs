@@ -46,15 +46,15 @@ use crate::manifest::identity_secret;
 use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
 use crate::plan::unattended::ownership;
-use crate::plan::user::SaslState;
-use crate::plan::user::UserState;
-use crate::plan::user::predict;
+use crate::security::SaslState;
+use crate::security::UserChange;
+use crate::security::UserState;
+use crate::security::predict;
+use crate::security::require_no_lockout;
+use crate::security::require_username;
+use crate::security::run_declared;
 use crate::workflow::credentials::user_paths;
 use crate::workflow::credentials::user_paths::PathAcls;
-use crate::workflow::user;
-use crate::workflow::user::account::UserChange;
-use crate::workflow::user::account::require_username;
-use crate::workflow::user::preflight::require_no_lockout;
 
 /// Returns the users to create, to give a path to, and to delete, and the credentials that this would
 /// revive. Changes nothing. `is_applied` is whether this file has been applied in full.
@@ -339,7 +339,7 @@ async fn run(
         force_conflicts: false,
         timeout,
     };
-    Box::pin(user::run_declared(context, &change)).await
+    Box::pin(run_declared(context, &change)).await
 }
 
 /// Returns the users that the identity or the intent lists, except the plugin's own.

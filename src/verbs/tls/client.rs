@@ -23,12 +23,12 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::security::user_name;
 use crate::flags::value_parsers;
 use crate::manifest::client_secret;
+use crate::security::workflow::client_files::ClientFiles;
+use crate::security::workflow::client_files::existing_secret;
+use crate::security::workflow::client_files::require_authority;
+use crate::security::workflow::client_files::write_secret;
 use crate::ui::format::serialize;
 use crate::workflow::credentials::certificate_checks;
-use crate::workflow::credentials::client_files::ClientFiles;
-use crate::workflow::credentials::client_files::existing_secret;
-use crate::workflow::credentials::client_files::require_authority;
-use crate::workflow::credentials::client_files::write_secret;
 use crate::zookeeper::acl_edit::x509_id;
 
 /// Issue a client certificate, for the ACL identity x509:CN=USER

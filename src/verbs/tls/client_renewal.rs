@@ -16,9 +16,9 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::certificates::ClientStep;
 use crate::plan::certificates::Rotation;
-use crate::workflow::credentials::client_files::ClientFiles;
-use crate::workflow::credentials::client_files::renewed_trust;
-use crate::workflow::credentials::client_files::trusted_authority;
+use crate::security::workflow::client_files::ClientFiles;
+use crate::security::workflow::client_files::renewed_trust;
+use crate::security::workflow::client_files::trusted_authority;
 
 /// The client Secrets that are still to be renewed.
 pub(super) struct ClientRenewal<'a> {

@@ -29,9 +29,9 @@ use crate::manifest::credential_secrets;
 use crate::manifest::credential_secrets::USERNAME;
 use crate::manifest::identity_secret;
 use crate::manifest::user_records;
-use crate::plan::user::SaslState;
-use crate::plan::user::UserRefusal;
-use crate::plan::user::UserState;
+use crate::security::plan::user::SaslState;
+use crate::security::plan::user::UserRefusal;
+use crate::security::plan::user::UserState;
 use crate::workflow::credentials::acl_rewrite::superuser_session;
 use crate::workflow::credentials::required_secrets;
 

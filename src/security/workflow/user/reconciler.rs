@@ -26,15 +26,15 @@ use crate::manifest::credential_secrets::PASSWORD_REVISION;
 use crate::manifest::credential_secrets::PREVIOUS_PASSWORD;
 use crate::manifest::credential_secrets::with_values;
 use crate::manifest::identity_secret::PASSWORD;
-use crate::plan::user::UserStep;
-use crate::plan::user::next;
+use crate::security::plan::user::UserStep;
+use crate::security::plan::user::next;
+use crate::security::workflow::user::account::ACTION;
+use crate::security::workflow::user::account::Account;
+use crate::security::workflow::user::account::UserChange;
+use crate::security::workflow::user::acls;
+use crate::security::workflow::user::preflight::Survey;
+use crate::security::workflow::user::servers;
 use crate::workflow::credentials::acl_rewrite::superuser_session;
-use crate::workflow::user::account::ACTION;
-use crate::workflow::user::account::Account;
-use crate::workflow::user::account::UserChange;
-use crate::workflow::user::acls;
-use crate::workflow::user::preflight::Survey;
-use crate::workflow::user::servers;
 
 /// How often other writers may make a write fail, or make the command begin again.
 const SETBACKS: usize = 5;

@@ -27,7 +27,9 @@ use crate::plan::rolling::update::Changes;
 use crate::plan::rolling::update::next;
 use crate::plan::run_state::Run;
 use crate::plan::step::Next;
-use crate::plan::user::UserStep;
+use crate::security::plan::user::UserStep;
+use crate::security::workflow::user::account::Account;
+use crate::security::workflow::user::account::attempt;
 use crate::workflow::credentials::acl_rewrite::REQUEST_TIMEOUT;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard::Guard;
@@ -35,8 +37,6 @@ use crate::workflow::guard::verdict::Route;
 use crate::workflow::pod_admission;
 use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
-use crate::workflow::user::account::Account;
-use crate::workflow::user::account::attempt;
 
 fn drive<'a>(account: &Account<'a>, next: impl Fn(&Observed, &Run) -> Next + 'a) -> Drive<'a> {
     let (context, change) = (account.context, account.change);

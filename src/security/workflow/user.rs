@@ -24,16 +24,16 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::plan::conflict;
-use crate::plan::user::UserRefusal;
-use crate::plan::user::UserStep;
-use crate::plan::user::predict;
 use crate::poll::Pace;
+use crate::security::plan::user::UserRefusal;
+use crate::security::plan::user::UserStep;
+use crate::security::plan::user::predict;
+use crate::security::workflow::user::account::Account;
+use crate::security::workflow::user::account::UserChange;
+use crate::security::workflow::user::account::attempt;
+use crate::security::workflow::user::preflight::Survey;
+use crate::security::workflow::user::reconciler::UserReconciler;
 use crate::workflow::backup_schedule::keep_working;
-use crate::workflow::user::account::Account;
-use crate::workflow::user::account::UserChange;
-use crate::workflow::user::account::attempt;
-use crate::workflow::user::preflight::Survey;
-use crate::workflow::user::reconciler::UserReconciler;
 
 /// The time for the walks over the ACLs, which `--timeout` does not limit.
 const WALK_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);

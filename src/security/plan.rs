@@ -1,0 +1,3 @@
+//! The planners of this feature.
+
+pub(crate) mod user;

@@ -1,0 +1,5 @@
+//! The procedures that change users and issue client certificates.
+
+pub(crate) mod client_files;
+pub(crate) mod superuser_rotation;
+pub(crate) mod user;
