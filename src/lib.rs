@@ -1,14 +1,16 @@
 //! kubectl-zk: create and run Apache ZooKeeper ensembles on Kubernetes, without an operator.
 //!
 //! The cluster holds the only state. Every verb observes, decides, acts and observes again, so an
-//! interrupted command can be run again. Each module depends only on the layers below it, which
+//! interrupted command can be run again.
+//!
+//! The features stand above a layered core. Each module depends only on the layers below it, which
 //! `tests/layers` enforces:
 //!
 //! | module | job |
 //! |---|---|
 //! | `cli` | Parses the command line, and prints help and completions. |
 //! | `verbs` | The flags and output of each verb. No verb uses another. |
-//! | `workflow` | The procedures that verbs share: creating, updating, securing, restoring and adopting an ensemble, and changing its znodes. |
+//! | `workflow` | Creates, scales and updates an ensemble. Its module `change` is the runner that orders a change. |
 //! | `archive` | Captures an ensemble's data, writes the archive, and reads data in any form. |
 //! | `engine` | Finds the ensemble, holds the change lease, drives a planner and waits for a quorum. |
 //! | `flags` | The flags that several verbs share. |
@@ -22,6 +24,11 @@
 //! | `manifest`, `health`, `rights`, `zookeeper` | Kubernetes objects, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
 //! | `ensemble` | The domain types. Its module `store` decodes the stored records of all releases. |
 //!
+//! The features are `security`, `backup`, `znode`, `tools`, `adopt` and `apply`, lowest first. The
+//! modules in a feature's folder are named after their layers, and follow the same rules. The core
+//! uses no feature, and a feature uses only what the root file of a lower one exports. Verbs may use
+//! all of them.
+//!
 //! `Ensemble`, the desired state, is the input of `manifest`.
 //! `Observed`, the actual state, is the input of `plan` and `health`. The
 //! start script (`manifest/files/start.sh`) decides from each server's own disk whether that server
@@ -32,11 +39,10 @@
 //! 1. Creation: `ensemble::intent`, `manifest`, `ensemble::observed`, `plan::create`,
 //!    `workflow::create`.
 //! 2. Changes: `plan::step`, `plan::members::scale`, `plan::rolling`, `plan::simulate`,
-//!    `engine::driver`, `engine::executor`.
+//!    `workflow::change`, `engine::driver`, `engine::executor`.
 //! 3. Concurrent commands: `plan::conflict`, `engine::lease`.
-//! 4. Recovery: `plan::incident`, `backup`, `plan::restore`, `workflow::restore`.
-//! 5. Adoption: `ensemble::adoption`, `plan::adopt`, `manifest::adoption`, `workflow::adopt`.
-//! 6. Ensemble files: `flags::ensemble_file`, `ensemble::declaration`, `plan::apply`, `workflow::apply`.
+//! 4. Recovery: `plan::incident`, `archive`, `plan::restore`, `backup::workflow::restore`.
+//! 5. The root file of each other feature.
 //!
 //! CONTRIBUTING.md has a glossary.
 
