@@ -1,4 +1,4 @@
-//! A model of `adopt` and `adopt --undo`, which follows `workflow::adopt` one request at a time.
+//! A model of `adopt` and `adopt --undo`, which follows `adopt::workflow` one request at a time.
 //!
 //! A step's request and the write of the record may arrive after another run has taken the lease.
 //! Applying the record and resizing are each one action of the lease's holder.
