@@ -95,10 +95,16 @@ fn check_warns_of_what_exceeds_the_heap_and_the_cure_works_in_the_outage() {
     let mut client = demand(&zk, "long-ephemerals", 430);
     client.env("HOLD", "yes");
     let session = Running::start(client);
+    // `check` lists 43 MB of names, for which this heap has no room while the writes are in flight.
+    await_until("the client has its znodes", || {
+        let metrics = namespace.zk(&["exec", "zk", "mntr"]).stdout;
+        metrics.contains("zk_ephemerals_count\t430\n")
+    });
     let says = |check: &Value, text| check["message"].as_str().unwrap().contains(text);
     await_until("check warns of the session", || {
         says(&checks(&zk, ["large-session"])[0], "430 ephemeral znodes")
     });
+    assert_eq!(restarts(&zk), "0");
     session.kill();
     await_until("its znodes are gone", || {
         namespace
@@ -128,7 +134,7 @@ fn check_warns_of_large_writes_before_they_fill_the_heap() {
     let zk = namespace.create("zk", &["--replicas=1", "--memory=1Gi"]);
     let [heap] = checks(&zk, ["filling-heap"]);
     assert_eq!(heap["result"], "ok", "{heap}");
-    run(demand(&zk, "large", 200), None).ok();
+    run(demand(&zk, "large", 120), None).ok();
     let [heap] = checks(&zk, ["filling-heap"]);
     assert!(
         heap["message"].to_string().contains("the last 500 writes"),
