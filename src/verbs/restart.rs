@@ -21,7 +21,6 @@ use crate::flags::value_parsers;
 use crate::plan::guard::restarts;
 use crate::plan::rolling::restart;
 use crate::plan::rolling::restart::Targets;
-use crate::plan::step::Step;
 use crate::rights::groups::AWAIT_RESTART;
 use crate::rights::groups::HOLD_LEASE;
 use crate::rights::groups::LIST_OBJECTS;
@@ -119,30 +118,22 @@ pub(crate) async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit
         })
     };
     let change = Change::new(drive, (goal, FenceScope::Servers), how.dry_run, "restarted");
-    let restart = Restart {
-        context,
-        servers: targets.ids(&first),
-    };
+    let restart = Restart(targets.ids(&first));
     if let Some(result) = change.run(&restart, &first).await? {
         change.print_result(&result).await?;
     }
     Ok(Exit::Success)
 }
 
-struct Restart<'a> {
-    context: &'a Context<'a>,
-    servers: BTreeSet<ServerId>,
-}
+/// The servers to restart.
+struct Restart(BTreeSet<ServerId>);
 
-impl Phases for Restart<'_> {
-    fn foreseen(&self, _: &Preview) -> Vec<Step> {
-        restarts(&self.servers)
-    }
-
-    async fn check(&self, preview: &Preview) -> Result<(), Error> {
-        warn_of_drift(self.context, &preview.seen, |finding| {
-            finding.servers.iter().any(|id| self.servers.contains(id))
+impl Phases for Restart {
+    /// The warning comes first, because an edit may be the reason for a refusal.
+    async fn check_servers(&self, change: &Change<'_>, preview: &Preview) -> Result<(), Error> {
+        warn_of_drift(change.drive.context, &preview.seen, |finding| {
+            finding.servers.iter().any(|id| self.0.contains(id))
         });
-        Ok(())
+        change.check_servers(preview, &restarts(&self.0)).await
     }
 }

@@ -1,4 +1,5 @@
-//! The runner, which makes every planner's change in the same order:
+//! The runner. It orders `restart`, `replace`, `repair --addresses`, `scale`, `update` and the rotation
+//! of the superuser's password:
 //!
 //! 1. Predict the steps.
 //! 2. Have the guard judge them, and try the servers' next pods.
@@ -50,21 +51,9 @@ pub(crate) struct Preview {
 
 /// What a verb does in the runner's phases, in their order.
 pub(crate) trait Phases {
-    /// Returns the steps to judge. A plan omits those that follow a wait.
-    fn foreseen(&self, preview: &Preview) -> Vec<Step> {
-        preview.plan.steps.clone()
-    }
-
-    /// Refuses steps that would harm the data or stop a server for a pod that cannot start. The
-    /// default is for steps that keep the pod templates.
+    /// Refuses steps that would harm the data or stop a server for a pod that cannot start.
     async fn check_servers(&self, change: &Change<'_>, preview: &Preview) -> Result<(), Error> {
-        let (Preview { seen, plan }, foreseen) = (preview, self.foreseen(preview));
-        let context = change.drive.context;
-        change
-            .guard
-            .check_steps(seen, &foreseen, &change.goal)
-            .await?;
-        pod_admission::check_unchanged(context, seen, &plan.steps, &foreseen, change.dry_run).await
+        change.check_servers(preview, &preview.plan.steps).await
     }
 
     /// Makes the checks that only this verb needs. A dry run makes them too.
@@ -153,6 +142,18 @@ impl<'a> Change<'a> {
             Ok(Some(result))
         };
         lease.abandon_on_error(Box::pin(work)).await
+    }
+
+    /// Has the guard judge steps that keep the pod templates, and tries the next pods. `foreseen` also
+    /// has the steps that a plan omits if it ends at a wait.
+    pub(crate) async fn check_servers(
+        &self,
+        Preview { seen, plan }: &Preview,
+        foreseen: &[Step],
+    ) -> Result<(), Error> {
+        let context = self.drive.context;
+        self.guard.check_steps(seen, foreseen, &self.goal).await?;
+        pod_admission::check_unchanged(context, seen, &plan.steps, foreseen, self.dry_run).await
     }
 
     /// Prints the steps of a dry run. Fails if they cannot all be predicted.

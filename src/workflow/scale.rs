@@ -90,8 +90,8 @@ pub(crate) async fn preview(
 ) -> Result<(), Error> {
     let (scale, desired) = (Scale { context, options }, resize(options.goal));
     check_name_conflicts(context, first, &desired).await?;
-    let preview = scale.change(&desired).preview(&scale, first).await?;
-    scale.check_members(&preview.seen).await
+    let change = scale.change(&desired);
+    change.preview(&scale, first).await.map(drop)
 }
 
 /// Like `run`, but returns the result. A dry run prints its steps, and has none. Prompts for
@@ -148,10 +148,13 @@ impl<'a> Scale<'a> {
             )
         }
     }
+}
 
-    async fn check_members(&self, seen: &Observed) -> Result<(), Error> {
-        let Self { context, options } = *self;
+impl Phases for Scale<'_> {
+    async fn check_servers(&self, change: &Change<'_>, preview: &Preview) -> Result<(), Error> {
+        let (Self { context, options }, seen) = (self, &preview.seen);
         check_current(options, seen)?;
+        change.check_servers(preview, &preview.plan.steps).await?;
         Box::pin(connections::check(
             context,
             seen,
@@ -160,12 +163,9 @@ impl<'a> Scale<'a> {
         ))
         .await
     }
-}
 
-impl Phases for Scale<'_> {
     async fn check(&self, Preview { seen, plan }: &Preview) -> Result<(), Error> {
         let Self { context, options } = *self;
-        self.check_members(seen).await?;
         if let Some(desired) = seen.ensemble().map(resize(options.goal)) {
             Box::pin(check_quotas(context, seen, &desired)).await?;
             if plan.steps.iter().any(|it| matches!(it, Step::Start { .. })) {

@@ -38,7 +38,6 @@ use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records::IdentityRecords;
 use crate::plan::guard::restarts;
 use crate::plan::rolling::restart;
-use crate::plan::step::Step;
 use crate::poll::cancellation::interruptible;
 use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
@@ -92,13 +91,20 @@ pub(crate) async fn rotate(
 
 #[derive(Default)]
 struct Rotation {
+    /// Whether the identity has the new password.
+    has_begun: Cell<bool>,
     /// Whether every server has accepted the new password.
     is_accepted: Cell<bool>,
 }
 
 impl Phases for Rotation {
-    fn foreseen(&self, preview: &Preview) -> Vec<Step> {
-        restarts(preview.seen.members.keys())
+    /// The first round has checked all servers, and no question may follow its first write.
+    async fn check_servers(&self, change: &Change<'_>, preview: &Preview) -> Result<(), Error> {
+        if self.has_begun.get() {
+            return Ok(());
+        }
+        let foreseen = restarts(preview.seen.members.keys());
+        change.check_servers(preview, &foreseen).await
     }
 
     async fn dry_run(
@@ -126,6 +132,7 @@ impl Phases for Rotation {
     ) -> Result<DriveResult, Error> {
         let context = change.drive.context;
         let identity = begin(context, change.drive.name).await?;
+        self.has_begun.set(true);
         let result = change.guard.run(&change.drive, lease).await?;
         if is_accepted_by_all(context, &result.seen, &identity).await? {
             let walk = Box::pin(replace_in_acls(context, &result.seen, &identity));

@@ -132,6 +132,17 @@ impl<'a> Update<'a> {
         }
     }
 
+    /// Adds the steps that a plan omits if it ends at a wait, or if they belong to a later pass.
+    fn foreseen(&self, preview: &Preview) -> Vec<Step> {
+        let moves = self.old_disks.keys().map(|&server| Step::Empty {
+            server,
+            force: false,
+        });
+        let restarts = restarts(&self.planned.borrow().changes.templates);
+        let planned = preview.plan.steps.iter().cloned();
+        planned.chain(restarts).chain(moves).collect()
+    }
+
     /// Drives one pass after another.
     async fn run_passes(
         &self,
@@ -277,16 +288,6 @@ impl<'a> Update<'a> {
 }
 
 impl Phases for Update<'_> {
-    fn foreseen(&self, preview: &Preview) -> Vec<Step> {
-        let moves = self.old_disks.keys().map(|&server| Step::Empty {
-            server,
-            force: false,
-        });
-        let restarts = restarts(&self.planned.borrow().changes.templates);
-        let planned = preview.plan.steps.iter().cloned();
-        planned.chain(restarts).chain(moves).collect()
-    }
-
     /// `preflight` has judged the new settings, which the pod templates do not have yet.
     async fn check_servers(&self, change: &Change<'_>, preview: &Preview) -> Result<(), Error> {
         let (Preview { seen, plan }, options) = (preview, self.options);
