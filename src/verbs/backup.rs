@@ -1,4 +1,4 @@
-//! `backup`: writes an exact copy of an ensemble's data to one file. `backup::capture` fetches the
+//! `backup`: writes an exact copy of an ensemble's data to one file. `archive::capture` fetches the
 //! data.
 
 mod args;

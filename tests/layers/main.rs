@@ -110,14 +110,18 @@ fn modules_only_look_down() {
 #[test]
 fn the_core_uses_no_feature_and_a_feature_only_what_a_lower_one_exports() {
     refuse(|source| {
-        if ABOVE_FEATURES.contains(&module(&source.path)) {
+        let own = feature_of(&source.path);
+        if own.is_none() && ABOVE_FEATURES.contains(&module(&source.path)) {
             return None;
         }
-        let own = feature_of(&source.path);
+        // The core could call such a method without an import.
+        if own.is_some() && source.code.contains("impl Cluster ") {
+            return Some("must not add methods to Cluster".to_owned());
+        }
         FEATURES.iter().enumerate().find_map(|(rank, feature)| {
             let prefix = format!("crate::{feature}");
             let is_used = named_after(&source.code, "crate::").any(|it| it == *feature);
-            if own < Some(rank) && is_used {
+            if own < Some(rank) && is_used || source.code.contains(&format!("use {prefix};")) {
                 return Some(format!("must not use {prefix}"));
             }
             let prefix = prefix + "::";

@@ -62,7 +62,7 @@ pub(super) async fn observe_health(
     .await
 }
 
-/// Prints the findings of `status`, and fails on those that `health::outage` names. `recent` is a
+/// Prints the findings of `status`, and fails on those that `apply::plan::outage` names. `recent` is a
 /// result of `observe_health` since which the run has changed nothing.
 pub(super) async fn check_health(
     context: &Context<'_>,

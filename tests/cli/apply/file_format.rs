@@ -1,4 +1,4 @@
-//! How `apply` and `diff` report an invalid file. The reader's own tests are in `flags::ensemble_file`.
+//! How `apply` and `diff` report an invalid file. The reader's own tests are in `apply::flags::ensemble_file`.
 
 use kubectl_zk::testing::Exit;
 
