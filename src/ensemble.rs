@@ -18,6 +18,7 @@ pub(crate) mod data_profile;
 pub(crate) mod declaration;
 pub(crate) mod diff;
 mod disk_move;
+pub(crate) mod duration;
 pub(crate) mod forecast;
 pub(crate) mod formatting;
 pub(crate) mod intent;

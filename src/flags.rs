@@ -13,7 +13,6 @@ pub(crate) mod generated;
 pub(crate) mod network_policy;
 pub(crate) mod pod_template;
 pub(crate) mod preflight;
-pub(crate) mod quantity;
 pub(crate) mod security;
 pub(crate) mod selector;
 pub(crate) mod update;

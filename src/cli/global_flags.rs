@@ -203,5 +203,5 @@ fn request_timeout(text: &str) -> Result<Duration, String> {
     if let Ok(seconds) = text.parse() {
         return Ok(Duration::from_secs(seconds));
     }
-    crate::flags::value_parsers::duration(text)
+    crate::ensemble::duration::duration(text)
 }

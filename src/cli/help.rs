@@ -12,7 +12,7 @@ use crate::cli::flag_topics::common_flags;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
-use crate::flags::value_parsers::User;
+use crate::ensemble::settings::values::User;
 use crate::rights::verb_spec::Group;
 use crate::verbs;
 

@@ -6,8 +6,8 @@ use clap::Args;
 
 use crate::engine::Context;
 use crate::ensemble::Observed;
+use crate::ensemble::duration::duration;
 use crate::flags::dry_run::DryRun;
-use crate::flags::value_parsers::duration;
 use crate::health::finding::Finding;
 use crate::health::impact::risky_edits;
 use crate::plan::step::Step;

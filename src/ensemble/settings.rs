@@ -3,8 +3,11 @@
 
 pub(crate) mod access;
 pub(crate) mod definition;
+
 pub(crate) mod pods;
+pub(crate) mod quantity;
 pub(crate) mod servers;
+pub(crate) mod values;
 
 use std::collections::BTreeMap;
 

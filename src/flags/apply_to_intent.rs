@@ -14,6 +14,7 @@ use crate::ensemble::notation::Notation;
 use crate::ensemble::settings::access::check_routing;
 use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
 use crate::ensemble::settings::servers::STORAGE;
+use crate::ensemble::settings::values::Edit;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::config_file;
@@ -23,7 +24,6 @@ use crate::flags::file_argument;
 use crate::flags::generated::Unset;
 use crate::flags::pod_template;
 use crate::flags::update::UpdateFlags;
-use crate::flags::value_parsers::Edit;
 use crate::flags::value_parsers::check_image;
 
 impl UpdateFlags {

@@ -6,10 +6,10 @@ use clap::Args;
 use http::Uri;
 use jiff::civil::DateTime;
 
+use crate::ensemble::duration::duration;
 use crate::ensemble::moment::Moment;
 use crate::ensemble::moment::RequestedMoment;
 use crate::ensemble::zxid::parse_hex;
-use crate::flags::value_parsers::duration;
 
 /// Where `s3://` leads.
 #[derive(Args, Clone, Debug, Default)]

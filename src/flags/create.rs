@@ -21,11 +21,11 @@ use crate::error::Kind;
 use crate::flags::security::SecurityFlags;
 use crate::flags::security::protect;
 
+use crate::ensemble::settings::values::User;
+use crate::ensemble::settings::values::object_name;
+use crate::ensemble::settings::values::user;
 pub(crate) use crate::flags::update::UpdateFlags;
-use crate::flags::value_parsers::User;
 use crate::flags::value_parsers::check_release;
-use crate::flags::value_parsers::object_name;
-use crate::flags::value_parsers::user;
 
 /// The desired ensemble.
 #[derive(Args, Clone, Debug, Default, PartialEq)]

@@ -4,9 +4,9 @@ use clap::Args;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::settings::values::object_name;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::value_parsers::object_name;
 
 #[derive(Args, Debug)]
 pub(crate) struct DiskFlags {

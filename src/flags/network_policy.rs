@@ -1,24 +1,17 @@
 //! `--network-policy` and `--allow-from`.
 
-use std::collections::BTreeMap;
-use std::net::IpAddr;
-
 use clap::Args;
 use clap::ValueEnum;
-use ipnet::IpNet;
 
 use crate::ensemble::Ensemble;
-use crate::ensemble::intent::labels;
-use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::network_policy::PolicyMode;
-use crate::ensemble::intent::network_policy::parse_cidr;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::access::NETWORK_POLICY;
+use crate::ensemble::settings::values::client_source;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::value_parsers;
 
 /// The flags that decide which of an ensemble's ports are open, and to whom.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
@@ -91,56 +84,4 @@ impl PolicyFlags {
         };
         Ok(())
     }
-}
-
-fn client_source(text: &str) -> Result<ClientSource, String> {
-    let (namespace, selector) = match (text.contains('='), text.split_once(':')) {
-        (true, Some((namespace, selector))) => (Some(namespace), Some(selector)),
-        (true, None) => (None, Some(text)),
-        (false, _) => match text.split('/').next().and_then(|it| it.parse().ok()) {
-            Some(address) => return network(text, address).map(ClientSource::Cidr),
-            None => (Some(text), None),
-        },
-    };
-    if let Some(name) = namespace.filter(|it| *it != ALL_NAMESPACES && !labels::is_namespace(it)) {
-        return Err(format!(
-            "{name:?} is not a namespace; expected NAMESPACE, KEY=VALUE, NAMESPACE:KEY=VALUE or a CIDR, one per flag"
-        ));
-    }
-    let mut labels: BTreeMap<String, String> = BTreeMap::new();
-    for pair in selector.into_iter().flat_map(|it| it.split(',')) {
-        let (key, Some(value)) = value_parsers::label(pair)? else {
-            return Err(format!("expected KEY=VALUE, not {pair:?}"));
-        };
-        if labels.insert(key.clone(), value).is_some() {
-            return Err(format!(
-                "a pod has only one value for {key}; repeat the flag for each value"
-            ));
-        }
-    }
-    Ok(ClientSource::Pods {
-        namespace: namespace.map(str::to_owned),
-        labels,
-    })
-}
-
-/// Parses a CIDR that starts with `address`. One with host bits could mean the host or its network.
-fn network(text: &str, address: IpAddr) -> Result<String, String> {
-    let host = IpNet::from(address);
-    let Some(prefix) = text
-        .split_once('/')
-        .and_then(|(_, it)| it.parse::<u32>().ok())
-    else {
-        return Err(format!(
-            "expected a CIDR, such as {host} for this address alone"
-        ));
-    };
-    let cidr = value_parsers::cidr(text)?;
-    let first = parse_cidr(text).map_or(address, |it| it.network());
-    if first != address {
-        return Err(format!(
-            "the address has bits beyond its prefix; use {first}/{prefix} for the network, or {host} for this address alone"
-        ));
-    }
-    Ok(cidr)
 }

@@ -1,7 +1,5 @@
 //! The flags for TLS and authentication.
 
-use std::net::IpAddr;
-
 use clap::Args;
 use clap::ValueEnum;
 
@@ -26,9 +24,10 @@ use crate::ensemble::settings::access::TLS_NAMES;
 use crate::ensemble::settings::access::TLS_SECRET;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::JVM_FLAGS;
+use crate::ensemble::settings::values;
+use crate::ensemble::settings::values::certificate_name;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::value_parsers;
 
 /// The flags that describe an ensemble's TLS and authentication.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
@@ -38,7 +37,7 @@ pub(crate) struct SecurityFlags {
     #[arg(long, value_enum, num_args = 0..=1, require_equals = true, default_missing_value = "both", value_name = "MODE", help_heading = "Security options")]
     tls: Option<TlsMode>,
     /// TLS Secret with the certificate for the client port, such as one of cert-manager
-    #[arg(long, value_name = "NAME", value_parser = value_parsers::object_name, help_heading = "Security options")]
+    #[arg(long, value_name = "NAME", value_parser = values::object_name, help_heading = "Security options")]
     tls_secret: Option<String>,
     /// Additional DNS name or IP address for the certificate of the client port (can be repeated)
     #[arg(long = "tls-name", value_name = "HOST", value_parser = certificate_name, help_heading = "Security options")]
@@ -257,15 +256,6 @@ fn check_required_login(desired: &Ensemble) -> Result<(), Error> {
 fn has_sasl_provider(settings: &Ensemble) -> bool {
     settings.jvm_flags.contains(SASL_PROVIDER)
         || settings.config.values().any(|it| it == SASL_PROVIDER)
-}
-
-fn certificate_name(text: &str) -> Result<String, &'static str> {
-    let name = text.to_ascii_lowercase();
-    match text.parse::<IpAddr>() {
-        Ok(address) => Ok(address.to_string()),
-        Err(_) if labels::is_object_name(name.strip_prefix("*.").unwrap_or(&name)) => Ok(name),
-        Err(_) => Err("expected a DNS name, *.DOMAIN or an IP address, without a port"),
-    }
 }
 
 /// Parses the name of a user, which becomes part of a Secret's name and of the JAAS file.

@@ -1,8 +1,8 @@
 //! Validates the syntax of label selectors (apimachinery's `labels.Parse`), so that a malformed one
 //! is rejected before any request.
 
-use crate::flags::value_parsers::label;
-use crate::flags::value_parsers::label_key;
+use crate::ensemble::settings::values::label;
+use crate::ensemble::settings::values::label_key;
 
 /// Validates a selector and returns it unchanged.
 pub(crate) fn selector(text: &str) -> Result<String, String> {

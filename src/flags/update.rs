@@ -11,19 +11,19 @@ use crate::ensemble::intent::PullPolicy;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
 use crate::ensemble::intent::service::ServiceType;
+use crate::ensemble::settings::quantity;
+use crate::ensemble::settings::values::Edit;
+use crate::ensemble::settings::values::annotation;
+use crate::ensemble::settings::values::cidr;
+use crate::ensemble::settings::values::key_value;
+use crate::ensemble::settings::values::label;
+use crate::ensemble::settings::values::label_key;
+use crate::ensemble::settings::values::object_name;
+use crate::ensemble::settings::values::shutdown_delay;
+use crate::ensemble::settings::values::toleration;
 use crate::flags::generated::GeneratedFlags;
 use crate::flags::network_policy::PolicyFlags;
-use crate::flags::quantity;
 use crate::flags::security::SecurityFlags;
-use crate::flags::value_parsers::Edit;
-use crate::flags::value_parsers::annotation;
-use crate::flags::value_parsers::cidr;
-use crate::flags::value_parsers::key_value;
-use crate::flags::value_parsers::label;
-use crate::flags::value_parsers::label_key;
-use crate::flags::value_parsers::object_name;
-use crate::flags::value_parsers::shutdown_delay;
-use crate::flags::value_parsers::toleration;
 
 /// The settings of an ensemble that can be changed later.
 #[derive(Args, Clone, Debug, Default, PartialEq)]

@@ -14,6 +14,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::settings::access::METRICS;
+use crate::ensemble::settings::values;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -98,7 +99,7 @@ enum PlainFile {
 }
 
 fn label(text: &str) -> Result<(String, String), String> {
-    let (key, value) = value_parsers::label(text)?;
+    let (key, value) = values::label(text)?;
     Ok((key, value.ok_or("expected KEY=VALUE")?))
 }
 

@@ -11,6 +11,7 @@ use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::ensemble_lookup::servers_with_pods;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::duration::duration;
 use crate::ensemble::load_sample::Breakdown;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -84,7 +85,7 @@ pub(crate) struct TopArgs {
 }
 
 fn interval(text: &str) -> Result<Duration, String> {
-    Some(value_parsers::duration(text)?)
+    Some(duration(text)?)
         .filter(|it| 1 <= it.as_secs())
         .ok_or_else(|| "the interval is at least 1s, to spare the servers".to_owned())
 }

@@ -10,6 +10,8 @@ use clap::ValueEnum;
 
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
+use crate::ensemble::duration::duration;
+use crate::ensemble::settings::values;
 use crate::flags::value_parsers;
 
 #[derive(Args, Clone, Debug)]
@@ -63,10 +65,10 @@ pub(crate) struct FilterFlags {
     #[arg(long, value_name = "SIZE", value_parser = byte_size)]
     pub(crate) max_size: Option<u64>,
     /// The data has not changed for this long
-    #[arg(long, value_name = "DURATION", value_parser = value_parsers::duration)]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
     pub(crate) older_than: Option<Duration>,
     /// The data has changed within this time
-    #[arg(long, value_name = "DURATION", value_parser = value_parsers::duration)]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
     pub(crate) newer_than: Option<Duration>,
     /// The znode has at least this many children
     #[arg(long, value_name = "N")]
@@ -141,6 +143,6 @@ fn owner(text: &str) -> Result<OwnerFilter, String> {
         .map_or((None, text), |(namespace, name)| (Some(namespace), name));
     Ok(OwnerFilter::PodName {
         namespace: namespace.map(value_parsers::namespace).transpose()?,
-        name: value_parsers::object_name(name)?,
+        name: values::object_name(name)?,
     })
 }

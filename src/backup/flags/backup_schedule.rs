@@ -10,16 +10,17 @@ use crate::backup::flags::cron;
 use crate::cluster::bucket::s3_url::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
+use crate::ensemble::duration::duration;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::notation::Name;
+use crate::ensemble::settings::quantity;
+use crate::ensemble::settings::values;
 use crate::ensemble::store;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::S3EndpointFlags;
-use crate::flags::quantity;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::at_least_one;
-use crate::flags::value_parsers::duration;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::account_annotation_flags;
@@ -38,7 +39,7 @@ pub(crate) struct ScheduleFlags {
     pub(crate) to: Store,
     #[arg(long)]
     pub(crate) image: Option<String>,
-    #[arg(long, value_parser = value_parsers::object_name)]
+    #[arg(long, value_parser = values::object_name)]
     pub(crate) s3_secret: Option<String>,
     #[arg(long, value_parser = quantity::storage)]
     pub(crate) ephemeral_storage: Option<Quantity>,
@@ -205,7 +206,7 @@ pub(crate) fn retention_flags(count: Option<NonZeroU32>, days: Option<NonZeroU32
 
 pub(crate) fn store(text: &str) -> Result<Store, String> {
     if let Some(claim) = text.strip_prefix("pvc/") {
-        return value_parsers::object_name(claim).map(Store::Claim);
+        return values::object_name(claim).map(Store::Claim);
     }
     let mut folder = Address::parse(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
     folder.is_folder = true;
@@ -213,6 +214,6 @@ pub(crate) fn store(text: &str) -> Result<Store, String> {
 }
 
 pub(crate) fn account_annotation(text: &str) -> Result<(String, String), String> {
-    let (key, value) = value_parsers::annotation(text)?;
+    let (key, value) = values::annotation(text)?;
     Ok((key, value.ok_or("expected KEY=VALUE")?))
 }

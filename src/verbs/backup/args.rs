@@ -19,16 +19,17 @@ use crate::backup::flags::backup_schedule::DEFAULT_TIMEOUT;
 use crate::backup::flags::cron;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
+use crate::ensemble::duration::duration;
 use crate::ensemble::moment::RequestedMoment;
+use crate::ensemble::settings::quantity;
+use crate::ensemble::settings::values;
 use crate::error::Error;
 use crate::flags::backup::DecryptFlags;
 use crate::flags::backup::S3EndpointFlags;
 use crate::flags::backup::parse_moment;
 use crate::flags::dry_run::DryRun;
-use crate::flags::quantity;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::at_least_one;
-use crate::flags::value_parsers::duration;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::ui::Format;
 use crate::ui::Ui;
@@ -134,7 +135,7 @@ pub(super) struct ScheduleArgs {
     pub(super) image: Option<String>,
     /// Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and
     /// AWS_REGION
-    #[arg(long, value_name = "NAME", requires = "at", value_parser = value_parsers::object_name)]
+    #[arg(long, value_name = "NAME", requires = "at", value_parser = values::object_name)]
     pub(super) s3_secret: Option<String>,
     /// Ephemeral storage of the backup jobs; a bucket needs twice the size of the data
     /// [default: the cluster's default]
@@ -241,7 +242,7 @@ pub(crate) struct LegacyScheduleArgs {
     #[arg(long, value_name = "CRON", value_parser = cron::schedule)]
     pub(super) at: String,
     /// The PersistentVolumeClaim that gets the backups
-    #[arg(long, value_name = "NAME", value_parser = value_parsers::object_name)]
+    #[arg(long, value_name = "NAME", value_parser = values::object_name)]
     pub(super) claim: String,
     /// An image that has kubectl-zk
     #[arg(long, value_name = "IMAGE")]

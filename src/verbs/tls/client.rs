@@ -17,6 +17,7 @@ use crate::ensemble::certificate::TRUST_KEY;
 use crate::ensemble::certificate::client_record::ClientRecord;
 use crate::ensemble::certificate::client_secret::issued_days;
 use crate::ensemble::certificate::date;
+use crate::ensemble::settings::values;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
@@ -53,7 +54,7 @@ pub(super) struct ClientArgs {
     #[arg(long)]
     secret: bool,
     /// Name of the Secret, instead of NAME-tls-USER
-    #[arg(long, value_name = "SECRET", value_parser = value_parsers::object_name)]
+    #[arg(long, value_name = "SECRET", value_parser = values::object_name)]
     secret_name: Option<String>,
     /// Namespace of the Secret. Outside the ensemble's, no other command renews or deletes it
     #[arg(long, value_name = "NAMESPACE", value_parser = namespace)]

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use clap::Args;
 
 use crate::ensemble::EnsembleName;
+use crate::ensemble::duration::duration;
 use crate::ensemble::moment::RequestedMoment;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::flags::backup::parse_moment;
@@ -405,7 +406,7 @@ fn exact_znode_path(text: &str) -> Result<ZnodePath, String> {
 
 /// Returns milliseconds, for which servers have 40 bits.
 fn ttl(text: &str) -> Result<i64, String> {
-    let milliseconds = i64::try_from(value_parsers::duration(text)?.as_millis()).ok();
+    let milliseconds = i64::try_from(duration(text)?.as_millis()).ok();
     milliseconds
         .filter(|it| (1..1 << 40).contains(it))
         .ok_or_else(|| "a TTL is between 1ms and 34 years".to_owned())

@@ -27,13 +27,13 @@ use crate::ensemble::settings;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::JVM_FLAGS;
+use crate::ensemble::settings::values;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::pod_template;
 use crate::flags::security::existing_user_name;
 use crate::flags::security::user_name;
-use crate::flags::value_parsers;
 
 impl Spec {
     /// Returns the equivalent flags of `create`, without the pod template.
@@ -188,7 +188,7 @@ fn backup(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
 
 fn monitoring(monitoring: &MonitoringSpec) -> Result<Labels, Problem> {
     for (key, value) in &monitoring.labels {
-        value_parsers::label(&format!("{key}={value}"))
+        values::label(&format!("{key}={value}"))
             .map_err(|why| Problem::new(why).under(key).under("labels"))?;
     }
     Ok(monitoring.labels.clone())
