@@ -9,8 +9,6 @@ pub(crate) mod dry_run;
 pub(crate) mod external_service;
 pub(crate) mod fail_on;
 pub(crate) mod file_argument;
-pub(crate) mod generated;
-pub(crate) mod network_policy;
 pub(crate) mod pod_template;
 pub(crate) mod preflight;
 pub(crate) mod security;

@@ -35,8 +35,7 @@ const COMMON: [(&str, &str); 12] = [
 const TOPICS: [(&str, &str); 12] = [
     (
         "Server options",
-        "replicas observers storage-class ephemeral image storage cpu memory config config-file \
-         replace-disks unset default-settings",
+        "storage-class replace-disks unset default-settings",
     ),
     (
         "Security options",

@@ -12,7 +12,6 @@ use crate::cli::flag_topics::common_flags;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
-use crate::ensemble::settings::values::User;
 use crate::rights::verb_spec::Group;
 use crate::verbs;
 
@@ -108,7 +107,6 @@ fn takes_a_number(flag: &Arg) -> bool {
         TypeId::of::<Quantity>(),
         TypeId::of::<ServerId>(),
         TypeId::of::<Size>(),
-        TypeId::of::<User>(),
         TypeId::of::<NonZeroU32>(),
         TypeId::of::<i32>(),
         TypeId::of::<i64>(),

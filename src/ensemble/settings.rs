@@ -1,9 +1,10 @@
-//! The table of an ensemble's settings, and their defaults. The fields of an ensemble file,
-//! `--unset`, `export`, plans and `--weaken-security` are all derived from it.
+//! The table of an ensemble's settings, and their defaults. The flags, the fields of an
+//! ensemble file, `--unset`, `export`, plans and `--weaken-security` are all derived from it.
 
 pub(crate) mod access;
 pub(crate) mod definition;
 
+pub(crate) mod parser;
 pub(crate) mod pods;
 pub(crate) mod quantity;
 pub(crate) mod servers;

@@ -1,28 +1,38 @@
 //! Applies flags to an intent. Omitted flags change nothing.
 
-use std::collections::BTreeMap;
-
 use crate::ensemble::Ensemble;
-use crate::ensemble::Quantity;
-use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::ineffective_settings;
-use crate::ensemble::intent::jvm_flags;
+use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::pod_template::PodTemplate;
+use crate::ensemble::intent::security_settings::JAAS_FLAG;
 use crate::ensemble::intent::setting;
 use crate::ensemble::notation::Notation;
+use crate::ensemble::settings;
+use crate::ensemble::settings::access::ALLOW_FROM;
+use crate::ensemble::settings::access::NETWORK_POLICY;
+use crate::ensemble::settings::access::REQUIRE_AUTH;
+use crate::ensemble::settings::access::SASL;
+use crate::ensemble::settings::access::TLS;
 use crate::ensemble::settings::access::check_routing;
+use crate::ensemble::settings::definition;
+use crate::ensemble::settings::definition::Setting;
 use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
-use crate::ensemble::settings::servers::STORAGE;
-use crate::ensemble::settings::values::Edit;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::HEAP;
+use crate::ensemble::settings::servers::JVM_FLAGS;
+use crate::ensemble::settings::servers::MEMORY;
+use crate::ensemble::settings::servers::set_storage_class;
+use crate::ensemble::settings::values::removed_key;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::config_file;
 use crate::flags::disks::DiskFlags;
 use crate::flags::external_service::Stated;
 use crate::flags::file_argument;
-use crate::flags::generated::Unset;
 use crate::flags::pod_template;
+use crate::flags::security::check_security;
+use crate::flags::update::Unset;
 use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::check_image;
 
@@ -30,9 +40,44 @@ impl UpdateFlags {
     /// Returns the other flags if one is `--disruption-budget=false`.
     pub(crate) fn besides_dropping_budget(&self) -> Option<Self> {
         let mut rest = self.clone();
-        rest.generated
-            .take_false(DISRUPTION_BUDGET.flag)
-            .then_some(rest)
+        rest.set(DISRUPTION_BUDGET, None);
+        (self.get(DISRUPTION_BUDGET) == Some("false")).then_some(rest)
+    }
+
+    /// Whether a required SASL login turns SASL on, as it does without a JAAS file of the user's.
+    pub(super) fn implies_sasl(&self) -> bool {
+        !self.has(SASL) && self.get(REQUIRE_AUTH) == Some("sasl")
+    }
+
+    /// Returns whether the mode of the NetworkPolicy must be detected. `if_omitted` applies without
+    /// its flags, and `has_policy` says whether the settings that they change already have a policy.
+    pub(crate) fn policy_detection(
+        &self,
+        has_policy: bool,
+        if_omitted: PolicyDetection,
+    ) -> PolicyDetection {
+        match self.get(NETWORK_POLICY) {
+            Some("auto") => PolicyDetection::Required,
+            Some(_) => PolicyDetection::None,
+            None if self.has(ALLOW_FROM) && !has_policy => PolicyDetection::Required,
+            None => if_omitted,
+        }
+    }
+
+    /// Stores the values of the selected settings, without checking them against each other.
+    pub(crate) fn store(
+        &self,
+        desired: &mut Ensemble,
+        is_selected: fn(&Setting) -> bool,
+    ) -> Result<(), Error> {
+        for Setting { name, parser, .. } in settings::all().filter(|it| is_selected(it)) {
+            if self.has(*name) {
+                parser
+                    .store(desired, self.all(*name))
+                    .map_err(usage_error)?;
+            }
+        }
+        Ok(())
     }
 
     /// Applies the flags to `current` and validates the result.
@@ -42,60 +87,13 @@ impl UpdateFlags {
     pub(crate) fn over(self, current: Ensemble) -> Result<Ensemble, Error> {
         let before = current.clone();
         let (mut desired, stated) = (current, Stated::by(&self));
-        let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();
-        let sets = self.config_file.is_some() || !self.config.is_empty();
-        set_some(&mut desired.pod_template, self.read_pod_template()?);
-        self.generated.apply(&mut desired).map_err(usage_error)?;
-        self.apply_settings(&mut desired.config)?;
-        if let Some(name) = &self.service_account {
-            desired.pod_template = Some(PodTemplate::with_service_account(
-                desired.pod_template.as_ref(),
-                name,
-            ));
+        let heap = [JVM_FLAGS, MEMORY, HEAP].into_iter().any(|it| self.has(it));
+        let sets = self.config_file.is_some() || self.has(CONFIG);
+        self.store_changeable(&mut desired)?;
+        if self.get(NETWORK_POLICY) == Some("false") && !desired.allow_from.is_empty() {
+            return Err(unrestricted_clients());
         }
-        if let Some(size) = self.storage {
-            set_disk_size(&mut desired.storage, size)?;
-        }
-        if let Some(flags) = self.jvm_flags {
-            jvm_flags::check(&flags).map_err(usage_error)?;
-            setting::check_jvm_flags(&flags).map_err(usage_error)?;
-            desired.jvm_flags = flags;
-        }
-        set(&mut desired.image, self.image);
-        set(&mut desired.memory, self.memory);
-        set_some(
-            &mut desired.image_pull_policy,
-            self.image_pull_policy.map(Into::into),
-        );
-        if let Some(request) = self.cpu {
-            desired.set_cpu_request(Some(request).filter(|it| 0 < it.millis()));
-        }
-        set_some(&mut desired.cpu_limit, self.cpu_limit);
-        set_some(&mut desired.heap, self.heap);
-        set_list(&mut desired.image_pull_secrets, self.image_pull_secrets);
-        set(&mut desired.service.kind, self.service_type.map(Into::into));
-        apply_edits(&mut desired.service.annotations, self.service_annotations);
-        set_list(
-            &mut desired.service.source_ranges,
-            self.load_balancer_source_ranges,
-        );
-        let placement = &mut desired.placement;
-        set(
-            &mut placement.anti_affinity,
-            self.anti_affinity.map(Into::into),
-        );
-        set_list(&mut placement.topology_keys, self.topology_keys);
-        set_some(&mut placement.topology_spread, self.topology_spread);
-        apply_edits(&mut placement.node_selector, self.node_selector);
-        set_list(&mut placement.tolerations, self.tolerations);
-        set_some(&mut placement.priority_class, self.priority_class);
-        set_some(&mut desired.shutdown_delay_seconds, self.shutdown_delay);
-        apply_edits(&mut desired.labels, self.labels);
-        apply_edits(&mut desired.annotations, self.annotations);
-        apply_edits(&mut desired.pod_labels, self.pod_labels);
-        apply_edits(&mut desired.pod_annotations, self.pod_annotations);
-        self.policy.apply(&mut desired)?;
-        self.security.apply(&mut desired)?;
+        check_security(&desired)?;
         check_image(&desired.image)?;
         desired.validate().map_err(usage_error)?;
         stated.complete(Some(&before), &mut desired)?;
@@ -117,22 +115,37 @@ impl UpdateFlags {
         Ok(desired)
     }
 
+    /// Stores the settings that an existing ensemble can change. Flags override the files.
+    fn store_changeable(&self, desired: &mut Ensemble) -> Result<(), Error> {
+        if let Some(template) = self.read_pod_template()? {
+            desired.pod_template = Some(template);
+        }
+        // The settings have the mode that an unfinished migration leads to.
+        if !self.has(TLS) {
+            let mode = desired.security.final_stage().clients;
+            desired.security = desired.security.with_client_tls(mode);
+        }
+        self.store(desired, |it| !it.flag.is_for_creation && it.name != CONFIG)?;
+        if self.implies_sasl() && !desired.jvm_flags.contains(JAAS_FLAG) {
+            desired.security.set_sasl(true);
+        }
+        // The keys of zoo.cfg come last, because --metrics removes one.
+        if let Some(path) = &self.config_file {
+            desired.config.extend(config_file::read(path)?);
+        }
+        self.store(desired, |it| it.name == CONFIG)?;
+        // The start script writes these itself.
+        desired
+            .config
+            .retain(|key, value| !setting::is_enforced(key, value));
+        Ok(())
+    }
+
     /// Returns the first key that a `KEY-` argument removes.
     pub(super) fn first_removed_key(&self) -> Option<&str> {
-        let edits = [
-            &self.service_annotations,
-            &self.node_selector,
-            &self.labels,
-            &self.annotations,
-            &self.pod_labels,
-            &self.pod_annotations,
-        ];
-        let edits = edits.into_iter().flatten();
-        let mut keys = edits
-            .filter(|(_, value)| value.is_none())
-            .map(|(key, _)| key.as_str());
-        keys.next()
-            .or_else(|| self.config.iter().find_map(|line| parse_removal(line)))
+        let maps = settings::all().filter(|it| it.kind == definition::Kind::Map);
+        maps.flat_map(|it| self.all(it.name))
+            .find_map(|it| removed_key(it))
     }
 
     /// Reads `--pod-template`. Only one flag can read standard input.
@@ -155,74 +168,17 @@ impl UpdateFlags {
                 .transpose(),
         }
     }
-
-    /// Applies `--config-file` and then `--config`, where `KEY-` removes a setting.
-    fn apply_settings(&self, config: &mut BTreeMap<String, String>) -> Result<(), Error> {
-        if let Some(path) = &self.config_file {
-            config.extend(config_file::read(path)?);
-        }
-        let flags = self.config.iter().map(String::as_str);
-        let set = flags.clone().filter(|line| parse_removal(line).is_none());
-        for (key, value) in set.clone().filter_map(|line| line.split_once('=')) {
-            setting::check_characters(key.trim(), value).map_err(usage_error)?;
-        }
-        config.extend(setting::parse(set).map_err(usage_error)?);
-        // The start script writes these itself.
-        config.retain(|key, value| !setting::is_enforced(key, value));
-        for key in flags.filter_map(parse_removal) {
-            config.remove(key);
-        }
-        Ok(())
-    }
 }
 
-/// Returns the key of a `KEY-` argument.
-fn parse_removal(line: &str) -> Option<&str> {
-    let key = line.strip_suffix('-')?;
-    (!key.is_empty() && !key.contains('=')).then_some(key)
-}
-
-/// Sets the disk size. Fails for ephemeral storage.
-fn set_disk_size(storage: &mut Storage, desired: Quantity) -> Result<(), Error> {
-    match storage {
-        Storage::Claim { size, .. } => {
-            *size = desired;
-            Ok(())
-        }
-        Storage::Ephemeral => Err(Error::new(
-            Kind::Usage,
-            format!(
-                "{STORAGE} sets the size of a disk, but this ensemble keeps its data in its pods"
-            ),
-        )),
-    }
-}
-
-fn set<T>(field: &mut T, desired: Option<T>) {
-    if let Some(desired) = desired {
-        *field = desired;
-    }
-}
-
-fn set_some<T>(field: &mut Option<T>, desired: Option<T>) {
-    if desired.is_some() {
-        *field = desired;
-    }
-}
-
-fn set_list<T>(field: &mut Vec<T>, desired: Vec<T>) {
-    if !desired.is_empty() {
-        *field = desired;
-    }
-}
-
-fn apply_edits(field: &mut BTreeMap<String, String>, edits: Vec<Edit>) {
-    for (key, value) in edits {
-        match value {
-            Some(value) => drop(field.insert(key, value)),
-            None => drop(field.remove(&key)),
-        }
-    }
+fn unrestricted_clients() -> Error {
+    let text = format!(
+        "{} would remove the restriction of {ALLOW_FROM}",
+        NETWORK_POLICY.set(false)
+    );
+    Error::new(Kind::Usage, text).hint(format!(
+        "to admit every client, leave out {ALLOW_FROM}{}",
+        ALLOW_FROM.unset().for_update()
+    ))
 }
 
 fn usage_error(error: impl std::fmt::Display) -> Error {
@@ -242,7 +198,8 @@ pub(crate) fn apply_update(
         .filter(|_| !disks.replace_disks)
         .cloned();
     let before = current.clone();
-    disks.apply(&mut current)?;
+    set_storage_class(&mut current, Vec::from_iter(disks.storage_class.clone()))
+        .map_err(usage_error)?;
     for flag in unset {
         (flag.reset)(&mut current);
     }

@@ -1,53 +1,65 @@
 //! The flags of `create` that describe an ensemble, and how they become an intent.
 
 use clap::Arg;
+use clap::ArgMatches;
 use clap::Args;
+use clap::Command;
+use clap::FromArgMatches;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::Size;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::network_policy::PolicyDetection;
-use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::ensemble::intent::security_settings::JAAS_FLAG;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
+use crate::ensemble::intent::variable_defaults::OmittedSecurity;
 use crate::ensemble::settings;
 use crate::ensemble::settings::access::EXTERNAL_TRAFFIC_POLICY;
 use crate::ensemble::settings::access::METRICS;
+use crate::ensemble::settings::access::REQUIRE_AUTH;
+use crate::ensemble::settings::access::SASL;
+use crate::ensemble::settings::access::SERVICE_TYPE;
+use crate::ensemble::settings::access::TLS;
+use crate::ensemble::settings::access::TLS_NAMES;
+use crate::ensemble::settings::access::TLS_SECRET;
+use crate::ensemble::settings::pods::RUN_AS_USER;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::CPU;
+use crate::ensemble::settings::servers::IMAGE;
+use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::ensemble::settings::servers::default_storage;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::security::SecurityFlags;
 use crate::flags::security::protect;
-
-use crate::ensemble::settings::values::User;
-use crate::ensemble::settings::values::object_name;
-use crate::ensemble::settings::values::user;
-pub(crate) use crate::flags::update::UpdateFlags;
+use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::check_release;
 
-/// The desired ensemble.
-#[derive(Args, Clone, Debug, Default, PartialEq)]
+/// The settings of a new ensemble, including those that `update` cannot change.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct EnsembleFlags {
-    /// Number of voting servers, 1 to 9, preferably odd
-    #[arg(long, value_name = "N")]
-    pub(crate) replicas: Option<Size>,
-    /// Number of additional, non-voting servers
-    #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MAX_OBSERVERS)))]
-    pub(crate) observers: Option<u8>,
-    /// StorageClass of the disks
-    #[arg(long, value_name = "NAME", value_parser = object_name)]
-    pub(crate) storage_class: Option<String>,
-    /// Use no persistent disks; the data is lost with the pods
-    #[arg(long, conflicts_with_all = ["storage", "storage_class"])]
-    pub(crate) ephemeral: bool,
-    /// User and group that own the data, or none to let the cluster choose
-    #[arg(long, value_name = "UID|none", value_parser = user, help_heading = "Pod options")]
-    pub(crate) run_as_user: Option<User>,
-    /// The flags shared with `update`.
-    #[command(flatten)]
     pub(crate) change: UpdateFlags,
+}
+
+impl Args for EnsembleFlags {
+    fn augment_args(command: Command) -> Command {
+        UpdateFlags::add_arguments(command, true)
+    }
+
+    fn augment_args_for_update(command: Command) -> Command {
+        Self::augment_args(command)
+    }
+}
+
+impl FromArgMatches for EnsembleFlags {
+    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
+        let change = UpdateFlags::read(matches, true);
+        Ok(Self { change })
+    }
+
+    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
+        Self::from_arg_matches(matches).map(|read| *self = read)
+    }
 }
 
 /// Adds a setting's default to the help of its flag. Only a new ensemble gets the defaults: the
@@ -75,8 +87,9 @@ impl EnsembleFlags {
             return Err(Error::new(Kind::Usage, text));
         }
         let mut usual = Ensemble::recommended(name);
-        if let Some(kind) = self.change.service_type.filter(|_| was_external) {
-            usual.service.kind = kind.into();
+        if was_external {
+            self.change
+                .store(&mut usual, |it| it.name == SERVICE_TYPE)?;
         }
         protect(self.over(usual)?)
     }
@@ -87,22 +100,15 @@ impl EnsembleFlags {
     /// # Errors
     /// Fails on the first invalid flag or conflict between flags.
     pub(crate) fn over(self, mut usual: Ensemble) -> Result<Ensemble, Error> {
-        usual.replicas = self.replicas.unwrap_or(usual.replicas);
-        usual.observers = self.observers.unwrap_or(usual.observers);
-        let kept = usual.placement.run_as_user;
-        usual.placement.run_as_user = self.run_as_user.map_or(kept, |user| user.0);
-        usual.storage = match usual.storage {
-            _ if self.ephemeral => Storage::Ephemeral,
-            Storage::Claim { size, class } => Storage::Claim {
-                size,
-                class: self.storage_class.or(class),
-            },
-            Storage::Ephemeral => Storage::Claim {
+        if usual.is_ephemeral() {
+            usual.storage = Storage::Claim {
                 size: default_storage(),
-                class: self.storage_class,
-            },
-        };
-        if let Some(image) = &self.change.image {
+                class: None,
+            };
+        }
+        self.change
+            .store(&mut usual, |it| it.flag.is_for_creation)?;
+        if let Some(image) = self.change.get(IMAGE) {
             check_release(image).map_err(|error| Error {
                 kind: Kind::Usage,
                 ..error
@@ -122,31 +128,28 @@ impl EnsembleFlags {
         let change = &mut flags.change;
         // The files have been read, and a pipe cannot be read again.
         change.config_file = None;
-        change.config = described
-            .config
-            .iter()
-            .map(|(key, value)| format!("{key}={value}"))
-            .collect();
+        let entries = described.config.iter();
+        change.set(CONFIG, entries.map(|(key, value)| format!("{key}={value}")));
         // A JAAS file needs the volume in the retained pod template.
-        let keeps_jaas = change.pod_template.is_none() && !change.security.names_sasl();
+        let keeps_jaas = change.pod_template.is_none() && !change.has(SASL);
         if change.pod_template.take().is_some() {
             base.pod_template.clone_from(&described.pod_template);
         }
-        if let Some(given) = &mut change.jvm_flags {
-            *given = with_omitted_properties(given, &retained.jvm_flags, keeps_jaas);
-        }
+        let completed = |given| with_omitted_properties(given, &retained.jvm_flags, keeps_jaas);
+        change.set(JVM_FLAGS, self.change.get(JVM_FLAGS).map(completed));
         let mut security = described.security.clone();
         // Without the retained JAAS file, a required SASL login has implied the plugin's own users.
         if change
-            .jvm_flags
-            .as_ref()
+            .get(JVM_FLAGS)
             .unwrap_or(&retained.jvm_flags)
             .contains(JAAS_FLAG)
-            && !change.security.names_sasl()
+            && !change.has(SASL)
         {
             security.sasl_users.clear();
         }
-        change.security = SecurityFlags::default();
+        for name in [TLS, TLS_SECRET, TLS_NAMES, SASL, REQUIRE_AUTH] {
+            change.set(name, None);
+        }
         base.security.clone_from(&security);
         if !described.network_policy {
             base.allow_from.clear();
@@ -160,17 +163,21 @@ impl EnsembleFlags {
 
     /// Returns the defaults that are left for the plugin to choose.
     pub(crate) fn omitted(&self) -> OmittedFlags {
+        let omits = |name| !self.change.has(name);
         OmittedFlags {
-            image: self.change.image.is_none(),
-            user: self.run_as_user.is_none(),
-            cpu: self.change.cpu.is_none(),
-            traffic_policy: !self.change.generated.has(EXTERNAL_TRAFFIC_POLICY),
-            metrics: !self.change.generated.has(METRICS),
-            security: self.change.security.omitted(),
+            image: omits(IMAGE),
+            user: omits(RUN_AS_USER),
+            cpu: omits(CPU),
+            traffic_policy: omits(EXTERNAL_TRAFFIC_POLICY),
+            metrics: omits(METRICS),
+            security: OmittedSecurity {
+                tls: omits(TLS),
+                sasl: omits(SASL) && !self.change.implies_sasl(),
+                require_auth: omits(REQUIRE_AUTH),
+            },
             policy: self
                 .change
-                .policy
-                .detection(false, PolicyDetection::Optional),
+                .policy_detection(false, PolicyDetection::Optional),
         }
     }
 

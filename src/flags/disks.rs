@@ -2,11 +2,7 @@
 
 use clap::Args;
 
-use crate::ensemble::Ensemble;
-use crate::ensemble::intent::Storage;
 use crate::ensemble::settings::values::object_name;
-use crate::error::Error;
-use crate::error::Kind;
 
 #[derive(Args, Debug)]
 pub(crate) struct DiskFlags {
@@ -17,18 +13,4 @@ pub(crate) struct DiskFlags {
     /// new disk
     #[arg(long)]
     pub(crate) replace_disks: bool,
-}
-
-impl DiskFlags {
-    pub(super) fn apply(&self, desired: &mut Ensemble) -> Result<(), Error> {
-        match (&mut desired.storage, &self.storage_class) {
-            (_, None) => {}
-            (Storage::Claim { class, .. }, wanted) => class.clone_from(wanted),
-            (Storage::Ephemeral, Some(_)) => {
-                let text = "--storage-class sets the class of a disk, but this ensemble keeps its data in its pods";
-                return Err(Error::new(Kind::Usage, text));
-            }
-        }
-        Ok(())
-    }
 }

@@ -20,8 +20,8 @@ pub(crate) struct Stated {
 impl Stated {
     pub(crate) fn by(flags: &UpdateFlags) -> Self {
         Self {
-            network_policy: flags.policy.names_mode(),
-            traffic_policy: flags.generated.has(EXTERNAL_TRAFFIC_POLICY),
+            network_policy: flags.has(NETWORK_POLICY),
+            traffic_policy: flags.has(EXTERNAL_TRAFFIC_POLICY),
         }
     }
 

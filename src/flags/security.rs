@@ -1,7 +1,4 @@
-//! The flags for TLS and authentication.
-
-use clap::Args;
-use clap::ValueEnum;
+//! Checks the settings for TLS and authentication, and the names of users.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::TrustDomain;
@@ -11,9 +8,6 @@ use crate::ensemble::intent::security_settings::JAAS_FLAG;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::intent::security_settings::SASL_PROVIDER;
 use crate::ensemble::intent::setting::keys::PORT_KEYS;
-use crate::ensemble::intent::tls_stage::ClientTls;
-use crate::ensemble::intent::tls_stage::QuorumTls;
-use crate::ensemble::intent::variable_defaults::OmittedSecurity;
 use crate::ensemble::notation::Notation;
 use crate::ensemble::security::SUPERUSER;
 use crate::ensemble::security::TLS_CLIENT_PORT;
@@ -24,110 +18,8 @@ use crate::ensemble::settings::access::TLS_NAMES;
 use crate::ensemble::settings::access::TLS_SECRET;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::JVM_FLAGS;
-use crate::ensemble::settings::values;
-use crate::ensemble::settings::values::certificate_name;
 use crate::error::Error;
 use crate::error::Kind;
-
-/// The flags that describe an ensemble's TLS and authentication.
-#[derive(Args, Clone, Debug, Default, PartialEq)]
-pub(crate) struct SecurityFlags {
-    /// Serve clients over TLS: both (the default without a value) also serves plaintext clients,
-    /// and only does not
-    #[arg(long, value_enum, num_args = 0..=1, require_equals = true, default_missing_value = "both", value_name = "MODE", help_heading = "Security options")]
-    tls: Option<TlsMode>,
-    /// TLS Secret with the certificate for the client port, such as one of cert-manager
-    #[arg(long, value_name = "NAME", value_parser = values::object_name, help_heading = "Security options")]
-    tls_secret: Option<String>,
-    /// Additional DNS name or IP address for the certificate of the client port (can be repeated)
-    #[arg(long = "tls-name", value_name = "HOST", value_parser = certificate_name, help_heading = "Security options")]
-    tls_names: Vec<String>,
-    /// Let the ensemble's users log in with SASL DIGEST-MD5
-    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "BOOL", help_heading = "Security options")]
-    sasl: Option<bool>,
-    /// Close the sessions of clients that do not authenticate this way; sasl turns SASL on,
-    /// unless you have your own JAAS file
-    #[arg(
-        long,
-        value_enum,
-        value_name = "SCHEME",
-        help_heading = "Security options"
-    )]
-    require_auth: Option<RequiredAuth>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum TlsMode {
-    Both,
-    Only,
-    Off,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum RequiredAuth {
-    Sasl,
-    X509,
-    None,
-}
-
-impl SecurityFlags {
-    pub(super) fn omitted(&self) -> OmittedSecurity {
-        OmittedSecurity {
-            tls: self.tls.is_none(),
-            sasl: self.sasl().is_none(),
-            require_auth: self.require_auth.is_none(),
-        }
-    }
-
-    pub(super) fn names_sasl(&self) -> bool {
-        self.sasl.is_some()
-    }
-
-    fn sasl(&self) -> Option<bool> {
-        self.sasl
-            .or((self.require_auth == Some(RequiredAuth::Sasl)).then_some(true))
-    }
-
-    /// Applies the flags. The result has the mode that an unfinished migration leads to.
-    pub(super) fn apply(self, desired: &mut Ensemble) -> Result<(), Error> {
-        let mut security = desired.security.clone();
-        let mode = self.tls.map(|mode| match mode {
-            TlsMode::Both => ClientTls::Both,
-            TlsMode::Only => ClientTls::Only,
-            TlsMode::Off => ClientTls::Off,
-        });
-        let mut goal = security.final_stage();
-        goal.clients = mode.unwrap_or(goal.clients);
-        if goal.clients.is_on() {
-            goal.quorum = QuorumTls::Required;
-        }
-        security.tls_goal = Some(goal);
-        security = security.at_goal();
-        let has_own_jaas = desired.jvm_flags.contains(JAAS_FLAG);
-        match if has_own_jaas { self.sasl } else { self.sasl() } {
-            Some(true) => {
-                security
-                    .sasl_users
-                    .entry(PLUGIN_USER.to_owned())
-                    .or_insert(1);
-            }
-            Some(false) => security.sasl_users.clear(),
-            None => {}
-        }
-        security.require_auth = match self.require_auth {
-            Some(RequiredAuth::Sasl) => Some(AuthScheme::Sasl),
-            Some(RequiredAuth::X509) => Some(AuthScheme::X509),
-            Some(RequiredAuth::None) => None,
-            None => security.require_auth,
-        };
-        security.tls_secret = self.tls_secret.or(security.tls_secret);
-        if !self.tls_names.is_empty() {
-            security.tls_names = self.tls_names.into_iter().collect();
-        }
-        desired.security = security;
-        check_security(desired)
-    }
-}
 
 /// Adds the protections that every new ensemble has. Fails if `--config` contradicts them.
 pub(crate) fn protect(ensemble: Ensemble) -> Result<Ensemble, Error> {

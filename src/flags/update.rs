@@ -1,203 +1,192 @@
-//! The flags for the mutable settings of an ensemble. `create` applies them to the defaults, and
-//! `update` to the current intent.
+//! The flags of an ensemble's settings, which are generated from the table of settings. `create`
+//! applies them to the defaults, and `update` to the current intent.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
+use clap::Arg;
+use clap::ArgAction;
+use clap::ArgMatches;
 use clap::Args;
+use clap::Command;
+use clap::FromArgMatches;
 use clap::ValueEnum;
+use clap::builder::PossibleValue;
+use clap::builder::PossibleValuesParser;
+use clap::value_parser;
 
-use crate::ensemble::Quantity;
-use crate::ensemble::intent::PullPolicy;
-use crate::ensemble::intent::placement::AntiAffinity;
-use crate::ensemble::intent::placement::Toleration;
-use crate::ensemble::intent::service::ServiceType;
-use crate::ensemble::settings::quantity;
-use crate::ensemble::settings::values::Edit;
-use crate::ensemble::settings::values::annotation;
-use crate::ensemble::settings::values::cidr;
-use crate::ensemble::settings::values::key_value;
-use crate::ensemble::settings::values::label;
-use crate::ensemble::settings::values::label_key;
-use crate::ensemble::settings::values::object_name;
-use crate::ensemble::settings::values::shutdown_delay;
-use crate::ensemble::settings::values::toleration;
-use crate::flags::generated::GeneratedFlags;
-use crate::flags::network_policy::PolicyFlags;
-use crate::flags::security::SecurityFlags;
+use crate::ensemble::Ensemble;
+use crate::ensemble::notation::Name;
+use crate::ensemble::settings;
+use crate::ensemble::settings::definition::Kind;
+use crate::ensemble::settings::definition::Reset;
+use crate::ensemble::settings::definition::SERVER;
+use crate::ensemble::settings::definition::Setting;
+use crate::ensemble::settings::pods::POD_TEMPLATE;
 
-/// The settings of an ensemble that can be changed later.
-#[derive(Args, Clone, Debug, Default, PartialEq)]
+/// The values that may start with a hyphen. For a number, its parser can then say what is wrong.
+const HYPHENATED: [&str; 6] = ["FLAGS", "N", "SIZE", "CPU", "DURATION", "UID|none"];
+
+const CONFIG_FILE: &str = "config-file";
+
+/// The settings that the user has stated, as flags or as the fields of an ensemble file.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct UpdateFlags {
-    /// Container image: the official `zookeeper` or a compatible one
-    #[arg(long)]
-    pub(crate) image: Option<String>,
-    /// Image pull policy
-    #[arg(long, value_name = "POLICY", help_heading = "Pod options")]
-    pub(crate) image_pull_policy: Option<PullPolicyArg>,
-    /// Image pull Secret (can be repeated)
-    #[arg(long = "image-pull-secret", value_name = "NAME", value_parser = object_name, help_heading = "Pod options")]
-    pub(crate) image_pull_secrets: Vec<String>,
-    /// Size of each server's disk
-    #[arg(long, value_name = "SIZE", value_parser = quantity::storage)]
-    pub(crate) storage: Option<Quantity>,
-    /// CPU request of each server, or 0 for none
-    #[arg(long, value_name = "CPU", value_parser = quantity::cpu_request)]
-    pub(crate) cpu: Option<Quantity>,
-    /// CPU limit of each server
-    #[arg(long, value_name = "CPU", value_parser = quantity::cpu, help_heading = "Pod options")]
-    pub(crate) cpu_limit: Option<Quantity>,
-    /// Memory request and limit of each server
-    #[arg(long, value_name = "SIZE", value_parser = quantity::memory)]
-    pub(crate) memory: Option<Quantity>,
-    /// JVM heap size
-    #[arg(long, value_name = "SIZE", value_parser = quantity::memory, help_heading = "JVM options")]
-    pub(crate) heap: Option<Quantity>,
-    /// Additional flags for the server's JVM
-    #[arg(
-        long,
-        value_name = "FLAGS",
-        allow_hyphen_values = true,
-        help_heading = "JVM options"
-    )]
-    pub(crate) jvm_flags: Option<String>,
-    /// Setting for zoo.cfg (can be repeated)
-    #[arg(long, value_name = "KEY=VALUE")]
-    pub(crate) config: Vec<String>,
-    /// File with zoo.cfg settings, or - for standard input; --config overrides it
-    #[arg(long, value_name = "FILE")]
+    /// Each setting's values, which have passed the check of its parser.
+    values: BTreeMap<Name, Vec<String>>,
     pub(crate) config_file: Option<PathBuf>,
-    /// Type of the client Service
-    #[arg(
-        long,
-        value_enum,
-        value_name = "TYPE",
-        help_heading = "Network options"
-    )]
-    pub(crate) service_type: Option<ServiceTypeArg>,
-    /// Annotation of the client Service, KEY=VALUE (can be repeated)
-    #[arg(long = "service-annotation", value_name = "KEY=VALUE", value_parser = key_value, help_heading = "Network options")]
-    pub(crate) service_annotations: Vec<Edit>,
-    /// Source range that may connect to the load balancer (can be repeated)
-    #[arg(long = "load-balancer-source-range", value_name = "CIDR", value_parser = cidr, help_heading = "Network options")]
-    pub(crate) load_balancer_source_ranges: Vec<String>,
-    /// Pod anti-affinity between the servers
-    #[arg(
-        long,
-        value_enum,
-        value_name = "RULE",
-        help_heading = "Scheduling options"
-    )]
-    pub(crate) anti_affinity: Option<AntiAffinityArg>,
-    /// Topology key for the anti-affinity (can be repeated)
-    #[arg(long = "topology-key", value_name = "LABEL", value_parser = label_key, help_heading = "Scheduling options")]
-    pub(crate) topology_keys: Vec<String>,
-    /// Topology key for spreading the servers evenly
-    #[arg(long, value_name = "LABEL", value_parser = label_key, help_heading = "Scheduling options")]
-    pub(crate) topology_spread: Option<String>,
-    /// Label that a node must have, KEY=VALUE (can be repeated)
-    #[arg(long = "node-selector", value_name = "KEY=VALUE", value_parser = label, help_heading = "Scheduling options")]
-    pub(crate) node_selector: Vec<Edit>,
-    /// Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)
-    #[arg(long = "toleration", value_name = "TAINT", value_parser = toleration, help_heading = "Scheduling options")]
-    pub(crate) tolerations: Vec<Toleration>,
-    /// PriorityClass of the pods
-    #[arg(long, value_name = "NAME", value_parser = object_name, help_heading = "Scheduling options")]
-    pub(crate) priority_class: Option<String>,
-    /// Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up
-    #[arg(long, value_name = "DURATION", value_parser = shutdown_delay, help_heading = "Pod options")]
-    pub(crate) shutdown_delay: Option<u32>,
-    /// Label of all objects except the pods, KEY=VALUE (can be repeated)
-    #[arg(long = "label", value_name = "KEY=VALUE", value_parser = label, help_heading = "Label and annotation options")]
-    pub(crate) labels: Vec<Edit>,
-    /// Annotation of all objects except the pods, KEY=VALUE (can be repeated)
-    #[arg(long = "annotation", value_name = "KEY=VALUE", value_parser = annotation, help_heading = "Label and annotation options")]
-    pub(crate) annotations: Vec<Edit>,
-    /// Label of the pods, KEY=VALUE (can be repeated)
-    #[arg(long = "pod-label", value_name = "KEY=VALUE", value_parser = label, help_heading = "Label and annotation options")]
-    pub(crate) pod_labels: Vec<Edit>,
-    /// Annotation of the pods, KEY=VALUE (can be repeated)
-    #[arg(long = "pod-annotation", value_name = "KEY=VALUE", value_parser = key_value, help_heading = "Label and annotation options")]
-    pub(crate) pod_annotations: Vec<Edit>,
-    /// File with a partial Kubernetes pod template to add to the pods, or - for standard input
-    #[arg(long, value_name = "FILE", help_heading = "Pod options")]
     pub(crate) pod_template: Option<PathBuf>,
-    /// ServiceAccount of the pods; stored in the pod template
-    #[arg(long, value_name = "NAME", value_parser = object_name, help_heading = "Pod options")]
-    pub(crate) service_account: Option<String>,
-    /// The flags of the network policy and the metrics port.
-    #[command(flatten)]
-    pub(crate) policy: PolicyFlags,
-    /// The flags that the table of settings declares.
-    #[command(flatten)]
-    pub(super) generated: GeneratedFlags,
-    /// The flags for TLS and authentication.
-    #[command(flatten)]
-    pub(crate) security: SecurityFlags,
 }
 
-/// When an image is pulled.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-#[value(rename_all = "PascalCase")]
-pub(crate) enum PullPolicyArg {
-    /// At every start
-    Always,
-    /// If it is not on the node
-    IfNotPresent,
-    /// Never
-    Never,
-}
+impl UpdateFlags {
+    pub(crate) fn has(&self, name: Name) -> bool {
+        self.values.contains_key(&name)
+    }
 
-/// The type of the clients' Service.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum ServiceTypeArg {
-    /// Only inside the cluster
-    #[value(name = "ClusterIP")]
-    ClusterIp,
-    /// A port on every node
-    #[value(name = "NodePort")]
-    NodePort,
-    /// An address outside the cluster
-    #[value(name = "LoadBalancer")]
-    LoadBalancer,
-}
+    pub(crate) fn all(&self, name: Name) -> &[String] {
+        self.values.get(&name).map_or(&[], Vec::as_slice)
+    }
 
-/// Whether servers keep apart.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum AntiAffinityArg {
-    /// Place servers apart if possible
-    Preferred,
-    /// Servers that cannot be placed apart do not start
-    Required,
-    /// No anti-affinity
-    None,
-}
+    /// Returns the value of a setting that has only one.
+    pub(crate) fn get(&self, name: Name) -> Option<&str> {
+        self.all(name).last().map(String::as_str)
+    }
 
-impl From<PullPolicyArg> for PullPolicy {
-    fn from(pull: PullPolicyArg) -> Self {
-        match pull {
-            PullPolicyArg::Always => Self::Always,
-            PullPolicyArg::IfNotPresent => Self::IfNotPresent,
-            PullPolicyArg::Never => Self::Never,
+    /// Replaces the values of a setting. Without any, it is no longer stated.
+    pub(crate) fn set(&mut self, name: Name, values: impl IntoIterator<Item = String>) {
+        match Vec::from_iter(values) {
+            none if none.is_empty() => self.values.remove(&name),
+            values => self.values.insert(name, values),
+        };
+    }
+
+    /// Adds the flags of the settings that a verb accepts to its command.
+    pub(super) fn add_arguments(command: Command, creates: bool) -> Command {
+        let config_file = Arg::new(CONFIG_FILE)
+            .long(CONFIG_FILE)
+            .value_name("FILE")
+            .value_parser(value_parser!(PathBuf))
+            .help("File with zoo.cfg settings, or - for standard input; --config overrides it")
+            .help_heading(SERVER);
+        command
+            .args(accepted(creates).map(argument))
+            .arg(config_file)
+    }
+
+    /// Reads the flags that `add_arguments` has added.
+    pub(super) fn read(matches: &ArgMatches, creates: bool) -> Self {
+        let mut flags = Self {
+            values: BTreeMap::new(),
+            config_file: matches.get_one(CONFIG_FILE).cloned(),
+            pod_template: matches.get_one(POD_TEMPLATE.flag).cloned(),
+        };
+        for Setting { name, flag, .. } in accepted(creates).filter(|it| it.name != POD_TEMPLATE) {
+            if flag.value_name.is_some() {
+                flags.set(
+                    *name,
+                    matches.get_many(name.flag).into_iter().flatten().cloned(),
+                );
+            } else if matches.get_flag(name.flag) {
+                flags.set(*name, [true.to_string()]);
+            }
         }
+        flags
     }
 }
 
-impl From<ServiceTypeArg> for ServiceType {
-    fn from(kind: ServiceTypeArg) -> Self {
-        match kind {
-            ServiceTypeArg::ClusterIp => Self::ClusterIp,
-            ServiceTypeArg::NodePort => Self::NodePort,
-            ServiceTypeArg::LoadBalancer => Self::LoadBalancer,
+fn accepted(creates: bool) -> impl Iterator<Item = &'static Setting> {
+    settings::all().filter(move |it| creates || !it.flag.is_for_creation)
+}
+
+fn argument(setting: &'static Setting) -> Arg {
+    let Setting {
+        name,
+        kind,
+        flag,
+        parser,
+        ..
+    } = setting;
+    let mut argument = Arg::new(name.flag)
+        .long(name.flag)
+        .help(flag.help)
+        .help_heading(flag.heading)
+        .conflicts_with_all(flag.conflicts.iter().map(|it| it.flag));
+    let Some(value_name) = flag.value_name else {
+        return argument.action(ArgAction::SetTrue);
+    };
+    argument = argument
+        .value_name(value_name)
+        .allow_hyphen_values(HYPHENATED.contains(&value_name));
+    if matches!(kind, Kind::List | Kind::Map) {
+        argument = argument
+            .action(ArgAction::Append)
+            .help(format!("{} (can be repeated)", flag.help));
+    }
+    if let Some(value) = flag.implicit_value {
+        argument = argument
+            .num_args(0..=1)
+            .require_equals(true)
+            .default_missing_value(value);
+    }
+    let described = |(word, help): (&'static str, &'static str)| match help {
+        "" => PossibleValue::new(word),
+        help => PossibleValue::new(word).help(help),
+    };
+    match parser.choices() {
+        _ if *name == POD_TEMPLATE => argument.value_parser(value_parser!(PathBuf)),
+        none if none.is_empty() => {
+            argument.value_parser(|text: &str| parser.check(text).map(|()| text.to_owned()))
         }
+        choices => argument.value_parser(PossibleValuesParser::new(
+            choices.into_iter().map(described),
+        )),
     }
 }
 
-impl From<AntiAffinityArg> for AntiAffinity {
-    fn from(apart: AntiAffinityArg) -> Self {
-        match apart {
-            AntiAffinityArg::Preferred => Self::Preferred,
-            AntiAffinityArg::Required => Self::Required,
-            AntiAffinityArg::None => Self::None,
-        }
+impl Args for UpdateFlags {
+    fn augment_args(command: Command) -> Command {
+        Self::add_arguments(command, false)
+    }
+
+    fn augment_args_for_update(command: Command) -> Command {
+        Self::augment_args(command)
+    }
+}
+
+impl FromArgMatches for UpdateFlags {
+    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
+        Ok(Self::read(matches, false))
+    }
+
+    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
+        Self::from_arg_matches(matches).map(|read| *self = read)
+    }
+}
+
+/// A value of `--unset`.
+#[derive(Clone, Debug)]
+pub(crate) struct Unset {
+    value: PossibleValue,
+    pub(super) reset: fn(&mut Ensemble),
+}
+
+impl ValueEnum for Unset {
+    fn value_variants<'a>() -> &'a [Self] {
+        static ALL: LazyLock<Vec<Unset>> = LazyLock::new(|| {
+            let unset = |setting: &Setting| match setting.reset {
+                Reset::To(default, reset) => Some(Unset {
+                    value: PossibleValue::new(setting.name.flag).help(default),
+                    reset,
+                }),
+                Reset::Unsupported => None,
+            };
+            settings::all().filter_map(unset).collect()
+        });
+        &ALL
+    }
+
+    fn to_possible_value(&self) -> Option<PossibleValue> {
+        Some(self.value.clone())
     }
 }

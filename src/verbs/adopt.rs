@@ -11,6 +11,7 @@ use crate::adopt::workflow::options::AdoptOptions;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::duration::duration;
+use crate::ensemble::settings::servers::EPHEMERAL;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -105,7 +106,7 @@ pub(crate) async fn run(context: &Context<'_>, args: AdoptArgs) -> Result<Exit, 
             "choose another --name; the clients keep using the source's names",
         );
     }
-    if args.desired.ephemeral {
+    if args.desired.change.has(EPHEMERAL) {
         return usage(
             "the new servers need disks, because they restart during the adoption",
             "leave out --ephemeral",

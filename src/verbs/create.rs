@@ -19,6 +19,7 @@ use crate::ensemble::duration::duration;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::settings::access::SERVICE_TYPE;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
@@ -188,7 +189,7 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Re
         .take()
         .map(|file| (file, std::mem::take(&mut args.desired)));
     let reading = std::mem::take(&mut args.reading);
-    let was_external = args.desired.change.service_type.is_some()
+    let was_external = args.desired.change.has(SERVICE_TYPE)
         && matches!(context.cluster.intent(&args.name).await, Ok((Intent::Known(it), _)) if it.is_external());
     let (mut ensemble, mut options) = args.into_intent(context.ui, was_external)?;
     if let Some((file, desired)) = from {

@@ -37,9 +37,9 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::apply_update;
-use crate::flags::create::UpdateFlags;
 use crate::flags::disks::DiskFlags;
-use crate::flags::generated::Unset;
+use crate::flags::update::Unset;
+use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
@@ -253,8 +253,7 @@ pub(crate) async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, E
     }
     let detection = args
         .change
-        .policy
-        .detection(current.network_policy, PolicyDetection::None);
+        .policy_detection(current.network_policy, PolicyDetection::None);
     let mut desired = apply_update(current.clone(), args.change, &args.unset, &args.disks)?;
     seen.take_back_implied(&mut desired);
     let desired = with_updated_policy_mode(context, desired, detection).await?;

@@ -12,6 +12,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
+use crate::ensemble::settings::servers::STORAGE;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::security::protect;
@@ -106,7 +107,7 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
         force_conflicts,
         force,
         replace_disks: disks.replace_disks,
-        sets_disk_size: change.storage.is_some(),
+        sets_disk_size: change.has(STORAGE),
         follows_changes: false,
         missing_rights: MissingRights::Named,
         how,

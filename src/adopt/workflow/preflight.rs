@@ -48,6 +48,8 @@ use crate::ensemble::intent::network_policy::ALL_NAMESPACES;
 use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::tls_stage::TlsStage;
+use crate::ensemble::settings::servers::JVM_FLAGS;
+use crate::ensemble::settings::servers::MEMORY;
 use crate::ensemble::shell;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -309,14 +311,13 @@ async fn new_ensemble(
     mut defaults: Ensemble,
     mut flags: EnsembleFlags,
 ) -> Result<Ensemble, Error> {
-    if flags.change.memory.is_some() {
+    if flags.change.has(MEMORY) {
         defaults.heap = None;
     }
     // The flag would otherwise drop `jute.maxbuffer`.
-    flags.change.jvm_flags = flags
-        .change
-        .jvm_flags
-        .map(|it| jvm_flags::inherit(&defaults.jvm_flags, &it));
+    let given = flags.change.get(JVM_FLAGS);
+    let inherited = given.map(|it| jvm_flags::inherit(&defaults.jvm_flags, it));
+    flags.change.set(JVM_FLAGS, inherited);
     let mut omitted = flags.omitted();
     let mut ensemble = protect(flags.over(defaults.clone())?)?;
     ensemble.size_init_limit();
@@ -387,8 +388,9 @@ pub(super) fn with_flags(
     mut flags: EnsembleFlags,
 ) -> Result<Ensemble, Error> {
     let adoption = existing.adoption_record();
-    let jvm_flags = flags.change.jvm_flags.as_deref();
-    flags.change.jvm_flags = jvm_flags.and_then(|it| resumption::jvm_flags(existing, it));
+    let given = flags.change.get(JVM_FLAGS);
+    let changed = given.and_then(|it| resumption::jvm_flags(existing, it));
+    flags.change.set(JVM_FLAGS, changed);
     let desired = flags.over(resumption::settings_at_goal(existing))?;
     let refused = match resumption::corrected(existing, desired) {
         Ok(desired) => return Ok(desired),

@@ -1,7 +1,7 @@
 //! Reads ensemble files from paths, directories and standard input.
 //!
 //! `node` parses the text, `shape` checks it against the types of `spec`, and `declare` passes the values to the parsers of
-//! the flags. `document` runs these steps for one document.
+//! the settings. `document` runs these steps for one document.
 
 mod arguments;
 mod declare;

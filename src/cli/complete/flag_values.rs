@@ -50,7 +50,7 @@ pub(crate) fn source_for(command: &str, is_verb: bool, arg: &Arg, again: bool) -
         "namespace" | "to_namespace" | "secret_namespace" => {
             ValueSource::Lookup(CandidateKind::Namespaces)
         }
-        "storage_class" => ValueSource::Lookup(CandidateKind::StorageClasses),
+        "storage-class" | "storage_class" => ValueSource::Lookup(CandidateKind::StorageClasses),
         "context" | "to_context" => ValueSource::Lookup(CandidateKind::Contexts),
         "cluster" => ValueSource::Lookup(CandidateKind::Clusters),
         "user" => ValueSource::Lookup(CandidateKind::Users),

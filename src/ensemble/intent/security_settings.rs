@@ -133,6 +133,29 @@ impl SecuritySettings {
         goal
     }
 
+    /// Returns the settings at the end of a migration to this mode.
+    #[must_use]
+    pub(crate) fn with_client_tls(&self, mode: ClientTls) -> Self {
+        let mut goal = self.final_stage();
+        goal.clients = mode;
+        if mode.is_on() {
+            goal.quorum = QuorumTls::Required;
+        }
+        let migrating = Self {
+            tls_goal: Some(goal),
+            ..self.clone()
+        };
+        migrating.at_goal()
+    }
+
+    pub(crate) fn set_sasl(&mut self, is_on: bool) {
+        if is_on {
+            self.sasl_users.entry(PLUGIN_USER.to_owned()).or_insert(1);
+        } else {
+            self.sasl_users.clear();
+        }
+    }
+
     /// Returns the `zoo.cfg` keys that the user may override.
     pub(crate) fn default_keys(&self) -> BTreeMap<String, String> {
         let mut keys: BTreeMap<String, String> = BTreeMap::new();

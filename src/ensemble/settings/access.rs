@@ -1,6 +1,7 @@
 //! The settings that decide who reaches the servers: TLS, logins, the Service and the NetworkPolicy.
 
 use std::collections::BTreeSet;
+use std::num::NonZeroU16;
 
 use serde_json::json;
 
@@ -11,6 +12,7 @@ use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::network_policy::parse_cidr;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::service::ServiceType;
+use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::notation::Name;
 use crate::ensemble::notation::Notation;
 use crate::ensemble::security::CLIENT;
@@ -21,11 +23,19 @@ use crate::ensemble::settings::definition::Effect::WeakensSecurity;
 use crate::ensemble::settings::definition::Effect::WidensAccess;
 use crate::ensemble::settings::definition::Flag;
 use crate::ensemble::settings::definition::Kind;
+use crate::ensemble::settings::definition::NETWORK;
 use crate::ensemble::settings::definition::Reset;
+use crate::ensemble::settings::definition::SECURITY;
 use crate::ensemble::settings::definition::Secrecy;
 use crate::ensemble::settings::definition::Setting;
 use crate::ensemble::settings::definition::loses;
-use crate::ensemble::settings::definition::one_of;
+use crate::ensemble::settings::parser::BOOLEAN;
+use crate::ensemble::settings::parser::Choice;
+use crate::ensemble::settings::parser::Dependent;
+use crate::ensemble::settings::parser::Edits;
+use crate::ensemble::settings::parser::List;
+use crate::ensemble::settings::parser::One;
+use crate::ensemble::settings::values;
 
 pub(crate) const TLS: Name = Name::with_equals("tls");
 pub(crate) const TLS_SECRET: Name = Name::of("tls-secret");
@@ -44,7 +54,21 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: TLS,
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            SECURITY,
+            "MODE",
+            "Serve clients over TLS: both (the default without a value) also serves plaintext \
+             clients, and only does not",
+        )
+        .alone_means("both"),
+        parser: &Choice(
+            &[
+                ("both", "", ClientTls::Both),
+                ("only", "", ClientTls::Only),
+                ("off", "", ClientTls::Off),
+            ],
+            |it, mode| it.security = it.security.with_client_tls(mode),
+        ),
         default: Some("off"),
         value: |it| json!(it.security.stage().words().0),
         reset: Reset::Unsupported,
@@ -58,7 +82,14 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: TLS_SECRET,
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            SECURITY,
+            "NAME",
+            "TLS Secret with the certificate for the client port, such as one of cert-manager",
+        ),
+        parser: &One(values::object_name, |it, name| {
+            it.security.tls_secret = Some(name)
+        }),
         default: None,
         value: |it| json!(it.security.tls_secret),
         reset: Reset::To("The plugin's certificate", |it| {
@@ -70,7 +101,14 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: TLS_NAMES,
         kind: Kind::List,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            SECURITY,
+            "HOST",
+            "Additional DNS name or IP address for the certificate of the client port",
+        ),
+        parser: &List(values::certificate_name, |it, all| {
+            it.security.tls_names = all.into_iter().collect()
+        }),
         default: None,
         value: |it| json!(it.security.tls_names),
         reset: Reset::To("None", |it| it.security.tls_names.clear()),
@@ -80,7 +118,13 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: SASL,
         kind: Kind::Boolean,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            SECURITY,
+            "BOOL",
+            "Let the ensemble's users log in with SASL DIGEST-MD5",
+        )
+        .alone_means("true"),
+        parser: &Choice(BOOLEAN, |it, is_on| it.security.set_sasl(is_on)),
         default: None,
         value: |it| json!(it.security.has_sasl()),
         reset: Reset::Unsupported,
@@ -93,7 +137,20 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: REQUIRE_AUTH,
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            SECURITY,
+            "SCHEME",
+            "Close the sessions of clients that do not authenticate this way; sasl turns SASL \
+             on, unless you have your own JAAS file",
+        ),
+        parser: &Choice(
+            &[
+                ("sasl", "", Some(AuthScheme::Sasl)),
+                ("x509", "", Some(AuthScheme::X509)),
+                ("none", "", None),
+            ],
+            |it, scheme| it.security.require_auth = scheme,
+        ),
         default: Some("none"),
         value: |it| json!(it.security.require_auth.map_or("none", AuthScheme::as_str)),
         reset: Reset::Unsupported,
@@ -106,7 +163,23 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: SERVICE_TYPE,
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(NETWORK, "TYPE", "Type of the client Service"),
+        parser: &Choice(
+            &[
+                (
+                    "ClusterIP",
+                    "Only inside the cluster",
+                    ServiceType::ClusterIp,
+                ),
+                ("NodePort", "A port on every node", ServiceType::NodePort),
+                (
+                    "LoadBalancer",
+                    "An address outside the cluster",
+                    ServiceType::LoadBalancer,
+                ),
+            ],
+            |it, kind| it.service.kind = kind,
+        ),
         default: Some("internal to the cluster"),
         value: |it| json!(it.service.kind),
         reset: Reset::To("Only inside the cluster", |it| {
@@ -121,7 +194,12 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::plural("service-annotation"),
         kind: Kind::Map,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            NETWORK,
+            "KEY=VALUE",
+            "Annotation of the client Service, KEY=VALUE",
+        ),
+        parser: &Edits(values::key_value, |it| &mut it.service.annotations),
         default: None,
         value: |it| json!(it.service.annotations),
         reset: Reset::To("None", |it| it.service.annotations.clear()),
@@ -136,7 +214,12 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: LOAD_BALANCER_SOURCE_RANGES,
         kind: Kind::List,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            NETWORK,
+            "CIDR",
+            "Source range that may connect to the load balancer",
+        ),
+        parser: &List(values::cidr, |it, all| it.service.source_ranges = all),
         default: None,
         value: |it| json!(it.service.source_ranges),
         reset: Reset::To("None", |it| it.service.source_ranges.clear()),
@@ -157,12 +240,12 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: NODE_PORTS,
         kind: Kind::Map,
-        flag: Flag::Generated {
-            help: "Fixed node port for the port client or client-tls (can be repeated)",
-            heading: "Network options",
-            value_name: "NAME=PORT",
-            set: set_node_ports,
-        },
+        flag: Flag::new(
+            NETWORK,
+            "NAME=PORT",
+            "Fixed node port for the port client or client-tls",
+        ),
+        parser: &Dependent(node_port, set_node_ports),
         default: None,
         value: |it| {
             let ports = it.routing.node_ports.iter();
@@ -177,16 +260,17 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: EXTERNAL_TRAFFIC_POLICY,
         kind: Kind::Text,
-        flag: Flag::Generated {
-            help: "Cluster, or Local to keep external clients' addresses",
-            heading: "Network options",
-            value_name: "POLICY",
-            set: |it, values| {
-                let policy = one_of(&["Cluster", "Local"], values)?;
+        flag: Flag::new(
+            NETWORK,
+            "POLICY",
+            "Cluster, or Local to keep external clients' addresses",
+        ),
+        parser: &One(
+            |text| values::one_of(&["Cluster", "Local"], text),
+            |it, policy| {
                 it.routing.external_traffic_policy = Some(policy).filter(|it| it != "Cluster");
-                Ok(())
             },
-        },
+        ),
         default: Some("Local if address ranges are named, or else Cluster"),
         value: |it| json!(it.routing.external_traffic_policy),
         reset: Reset::To("Cluster", |it| {
@@ -198,19 +282,20 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::of("ip-family-policy"),
         kind: Kind::Text,
-        flag: Flag::Generated {
-            help: "SingleStack, PreferDualStack or RequireDualStack, for the client Service",
-            heading: "Network options",
-            value_name: "POLICY",
-            set: |it, values| {
-                let policy = one_of(
+        flag: Flag::new(
+            NETWORK,
+            "POLICY",
+            "SingleStack, PreferDualStack or RequireDualStack, for the client Service",
+        ),
+        parser: &One(
+            |text| {
+                values::one_of(
                     &["SingleStack", "PreferDualStack", "RequireDualStack"],
-                    values,
-                )?;
-                it.routing.ip_family_policy = Some(policy);
-                Ok(())
+                    text,
+                )
             },
-        },
+            |it, policy| it.routing.ip_family_policy = Some(policy),
+        ),
         default: None,
         value: |it| json!(it.routing.ip_family_policy),
         reset: Reset::To("The Service keeps its families", |it| {
@@ -222,7 +307,31 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: NETWORK_POLICY,
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            NETWORK,
+            "MODE",
+            "Who may connect; only members reach the peer and election ports. namespace admits \
+             the clients of this namespace, open admits all, isolated leaves them to other \
+             policies, auto chooses, and true admits all but only to the client and metrics \
+             ports",
+        )
+        .alone_means("true"),
+        parser: &Choice(
+            &[
+                // The mode is detected in the cluster.
+                ("auto", "", None),
+                ("namespace", "", Some((true, Some(PolicyMode::Namespace)))),
+                ("open", "", Some((true, Some(PolicyMode::Open)))),
+                ("isolated", "", Some((true, Some(PolicyMode::Isolated)))),
+                ("true", "", Some((true, None))),
+                ("false", "", Some((false, None))),
+            ],
+            |it, choice| {
+                if let Some(choice) = choice {
+                    (it.network_policy, it.network_policy_mode) = choice;
+                }
+            },
+        ),
         default: Some("auto"),
         value: |it| match it.network_policy_mode {
             Some(mode) if it.network_policy => json!(mode),
@@ -256,7 +365,15 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: ALLOW_FROM,
         kind: Kind::List,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            NETWORK,
+            "SOURCE",
+            "Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, \
+             NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR",
+        ),
+        parser: &List(values::client_source, |it, all| {
+            (it.allow_from, it.network_policy) = (all, true);
+        }),
         default: None,
         value: |it| it.allow_from.iter().map(ToString::to_string).collect(),
         reset: Reset::To("None", |it| it.allow_from.clear()),
@@ -274,15 +391,13 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: METRICS,
         kind: Kind::Boolean,
-        flag: Flag::Generated {
-            help: "Serve Prometheus metrics, which slows writes down",
-            heading: "Network options",
-            value_name: "BOOL",
-            set: |it, values| {
-                it.set_metrics(values == ["true"]);
-                Ok(())
-            },
-        },
+        flag: Flag::new(
+            NETWORK,
+            "BOOL",
+            "Serve Prometheus metrics, which slows writes down",
+        )
+        .alone_means("true"),
+        parser: &Choice(BOOLEAN, Ensemble::set_metrics),
         default: Some("false"),
         value: |it| json!(!it.metrics_disabled),
         reset: Reset::Unsupported,
@@ -291,32 +406,38 @@ pub(super) const SETTINGS: &[Setting] = &[
     },
 ];
 
-/// Applies `NAME=PORT` and `NAME-`.
-fn set_node_ports(ensemble: &mut Ensemble, values: &[String]) -> Result<(), String> {
-    let ports = &mut ensemble.routing.node_ports;
+/// Parses `NAME=PORT`, or `NAME-` for no port.
+fn node_port(text: &str) -> Result<(String, Option<NonZeroU16>), String> {
     let names = [CLIENT.0, TLS_CLIENT.0];
-    for value in values {
-        match (value.split_once('='), value.strip_suffix('-')) {
-            (Some((name, "")), _) | (None, Some(name)) if names.contains(&name) => {
-                ports.remove(name);
-            }
-            (Some((name, port)), _) if names.contains(&name) => {
-                let port = port
-                    .parse()
-                    .map_err(|_| "expected a port, usually from 30000 to 32767")?;
-                ports.insert(name.to_owned(), port);
-            }
-            _ => {
-                return Err(format!(
-                    "name the port {}, as in {}",
-                    names.join(" or "),
-                    NODE_PORTS.set_entry(CLIENT.0, 30181)
-                ));
-            }
+    match (text.split_once('='), text.strip_suffix('-')) {
+        (Some((name, "")), _) | (None, Some(name)) if names.contains(&name) => {
+            Ok((name.to_owned(), None))
         }
+        (Some((name, port)), _) if names.contains(&name) => match port.parse() {
+            Ok(port) => Ok((name.to_owned(), Some(port))),
+            Err(_) => Err("expected a port, usually from 30000 to 32767".to_owned()),
+        },
+        _ => Err(format!(
+            "name the port {}, as in {}",
+            names.join(" or "),
+            NODE_PORTS.set_entry(CLIENT.0, 30181)
+        )),
+    }
+}
+
+fn set_node_ports(
+    ensemble: &mut Ensemble,
+    edits: Vec<(String, Option<NonZeroU16>)>,
+) -> Result<(), String> {
+    let ports = &mut ensemble.routing.node_ports;
+    for (name, port) in edits {
+        match port {
+            Some(port) => ports.insert(name, port),
+            None => ports.remove(&name),
+        };
     }
     if ports.values().collect::<BTreeSet<_>>().len() < ports.len() {
-        return Err("the two ports must differ".to_owned());
+        return Err(format!("{NODE_PORTS}: the two ports must differ"));
     }
     Ok(())
 }

@@ -5,13 +5,14 @@ use serde_json::Value;
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::notation::Name;
 use crate::ensemble::redact;
+use crate::ensemble::settings::parser::Parser;
 
 /// A setting of an ensemble, which is a flag of `create` and a field of an ensemble file.
-#[derive(Debug)]
 pub(crate) struct Setting {
     pub(crate) name: Name,
     pub(crate) kind: Kind,
     pub(crate) flag: Flag,
+    pub(crate) parser: &'static dyn Parser,
     /// What a new ensemble gets without the flag, as the help of `create` describes it.
     pub(crate) default: Option<&'static str>,
     /// Returns the value as a file states it, which `export` and plans print.
@@ -33,18 +34,52 @@ pub(crate) enum Kind {
     Object,
 }
 
-#[derive(Debug)]
-pub(crate) enum Flag {
-    /// The flag is a field of a struct in `flags`, which parses and applies it.
-    InStruct,
-    /// The flag is generated for `create`, `update` and the other verbs that take settings.
-    Generated {
-        help: &'static str,
+pub(crate) const SERVER: &str = "Server options";
+pub(super) const SECURITY: &str = "Security options";
+pub(super) const NETWORK: &str = "Network options";
+pub(super) const POD: &str = "Pod options";
+pub(super) const JVM: &str = "JVM options";
+pub(super) const SCHEDULING: &str = "Scheduling options";
+pub(super) const METADATA: &str = "Label and annotation options";
+
+/// How the help presents a setting, and which verbs accept it.
+pub(crate) struct Flag {
+    pub(crate) heading: &'static str,
+    /// The name of the value. A flag without one takes no value.
+    pub(crate) value_name: Option<&'static str>,
+    pub(crate) help: &'static str,
+    /// The value that the flag has if it is given without one.
+    pub(crate) implicit_value: Option<&'static str>,
+    pub(crate) conflicts: &'static [Name],
+    /// Whether only the verbs that create an ensemble have the flag.
+    pub(crate) is_for_creation: bool,
+}
+
+impl Flag {
+    pub(super) const fn new(
         heading: &'static str,
         value_name: &'static str,
-        /// Validates and stores the values, of which there is at least one.
-        set: fn(&mut Ensemble, &[String]) -> Result<(), String>,
-    },
+        help: &'static str,
+    ) -> Self {
+        Self {
+            heading,
+            value_name: Some(value_name),
+            help,
+            implicit_value: None,
+            conflicts: &[],
+            is_for_creation: false,
+        }
+    }
+
+    pub(super) const fn alone_means(mut self, value: &'static str) -> Self {
+        self.implicit_value = Some(value);
+        self
+    }
+
+    pub(super) const fn for_creation(mut self) -> Self {
+        self.is_for_creation = true;
+        self
+    }
 }
 
 /// What `--unset` does.
@@ -97,16 +132,4 @@ impl Effect {
 pub(super) fn loses<I: IntoIterator<Item: PartialEq>>(old: I, new: I) -> bool {
     let kept = Vec::from_iter(new);
     old.into_iter().any(|it| !kept.contains(&it))
-}
-
-/// Returns the choice that the last value names, in any case.
-pub(super) fn one_of(choices: &[&str], values: &[String]) -> Result<String, String> {
-    let found = choices.iter().find(|it| {
-        values
-            .last()
-            .is_some_and(|value| it.eq_ignore_ascii_case(value))
-    });
-    found
-        .map(ToString::to_string)
-        .ok_or_else(|| format!("expected one of {}", choices.join(", ")))
 }

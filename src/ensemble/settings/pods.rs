@@ -5,14 +5,25 @@ use serde_json::json;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Placement;
 use crate::ensemble::intent::placement::Toleration;
+use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::notation::Name;
 use crate::ensemble::settings::definition::Effect::Disrupts;
 use crate::ensemble::settings::definition::Effect::Harmless;
 use crate::ensemble::settings::definition::Flag;
 use crate::ensemble::settings::definition::Kind;
+use crate::ensemble::settings::definition::METADATA;
+use crate::ensemble::settings::definition::POD;
 use crate::ensemble::settings::definition::Reset;
+use crate::ensemble::settings::definition::SCHEDULING;
 use crate::ensemble::settings::definition::Secrecy;
 use crate::ensemble::settings::definition::Setting;
+use crate::ensemble::settings::parser::BOOLEAN;
+use crate::ensemble::settings::parser::Choice;
+use crate::ensemble::settings::parser::Edits;
+use crate::ensemble::settings::parser::FromFile;
+use crate::ensemble::settings::parser::List;
+use crate::ensemble::settings::parser::One;
+use crate::ensemble::settings::values;
 
 pub(crate) const ANTI_AFFINITY: Name = Name::of("anti-affinity");
 pub(crate) const TOPOLOGY_KEYS: Name = Name::plural("topology-key");
@@ -28,7 +39,23 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: ANTI_AFFINITY,
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(SCHEDULING, "RULE", "Pod anti-affinity between the servers"),
+        parser: &Choice(
+            &[
+                (
+                    "preferred",
+                    "Place servers apart if possible",
+                    AntiAffinity::Preferred,
+                ),
+                (
+                    "required",
+                    "Servers that cannot be placed apart do not start",
+                    AntiAffinity::Required,
+                ),
+                ("none", "No anti-affinity", AntiAffinity::None),
+            ],
+            |it, rule| it.placement.anti_affinity = rule,
+        ),
         default: Some("preferred"),
         value: |it| json!(it.placement.anti_affinity),
         reset: Reset::To("Preferred", |it| {
@@ -40,7 +67,10 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: TOPOLOGY_KEYS,
         kind: Kind::List,
-        flag: Flag::InStruct,
+        flag: Flag::new(SCHEDULING, "LABEL", "Topology key for the anti-affinity"),
+        parser: &List(values::label_key, |it, all| {
+            it.placement.topology_keys = all
+        }),
         default: Some("host and zone"),
         value: |it| json!(it.placement.topology_keys),
         reset: Reset::To("Host and zone", |it| {
@@ -52,7 +82,14 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::of("topology-spread"),
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            SCHEDULING,
+            "LABEL",
+            "Topology key for spreading the servers evenly",
+        ),
+        parser: &One(values::label_key, |it, key| {
+            it.placement.topology_spread = Some(key)
+        }),
         default: None,
         value: |it| json!(it.placement.topology_spread),
         reset: Reset::To("None", |it| it.placement.topology_spread = None),
@@ -62,7 +99,12 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::of("node-selector"),
         kind: Kind::Map,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            SCHEDULING,
+            "KEY=VALUE",
+            "Label that a node must have, KEY=VALUE",
+        ),
+        parser: &Edits(values::label, |it| &mut it.placement.node_selector),
         default: None,
         value: |it| json!(it.placement.node_selector),
         reset: Reset::To("None", |it| it.placement.node_selector.clear()),
@@ -72,7 +114,12 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::plural("toleration"),
         kind: Kind::List,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            SCHEDULING,
+            "TAINT",
+            "Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT",
+        ),
+        parser: &List(values::toleration, |it, all| it.placement.tolerations = all),
         default: None,
         value: |it| it.placement.tolerations.iter().map(toleration).collect(),
         reset: Reset::To("None", |it| it.placement.tolerations.clear()),
@@ -82,7 +129,10 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::of("priority-class"),
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(SCHEDULING, "NAME", "PriorityClass of the pods"),
+        parser: &One(values::object_name, |it, name| {
+            it.placement.priority_class = Some(name)
+        }),
         default: None,
         value: |it| json!(it.placement.priority_class),
         reset: Reset::To("None", |it| it.placement.priority_class = None),
@@ -92,15 +142,13 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: DISRUPTION_BUDGET,
         kind: Kind::Boolean,
-        flag: Flag::Generated {
-            help: "Create a PodDisruptionBudget; turn it off if another one selects the pods",
-            heading: "Scheduling options",
-            value_name: "BOOL",
-            set: |it, values| {
-                it.disruption_budget_disabled = values != ["true"];
-                Ok(())
-            },
-        },
+        flag: Flag::new(
+            SCHEDULING,
+            "BOOL",
+            "Create a PodDisruptionBudget; turn it off if another one selects the pods",
+        )
+        .alone_means("true"),
+        parser: &Choice(BOOLEAN, |it, is_on| it.disruption_budget_disabled = !is_on),
         default: Some("true"),
         value: |it| json!(!it.disruption_budget_disabled),
         reset: Reset::Unsupported,
@@ -111,7 +159,13 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: RUN_AS_USER,
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            POD,
+            "UID|none",
+            "User and group that own the data, or none to let the cluster choose",
+        )
+        .for_creation(),
+        parser: &One(values::user, |it, user| it.placement.run_as_user = user),
         default: Some("none on OpenShift, 1000 elsewhere"),
         value: |it| match it.placement.run_as_user {
             Some(user) => json!(user.to_string()),
@@ -124,7 +178,15 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: SHUTDOWN_DELAY,
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            POD,
+            "DURATION",
+            "Time that a terminating pod keeps refusing connections, so that kube-proxy can \
+             catch up",
+        ),
+        parser: &One(values::shutdown_delay, |it, seconds| {
+            it.shutdown_delay_seconds = Some(seconds)
+        }),
         default: Some("5s"),
         value: |it| json!(it.shutdown_delay_seconds.map(|it| format!("{it}s"))),
         reset: Reset::To("5s", |it| {
@@ -136,7 +198,12 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::plural("label"),
         kind: Kind::Map,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            METADATA,
+            "KEY=VALUE",
+            "Label of all objects except the pods, KEY=VALUE",
+        ),
+        parser: &Edits(values::label, |it| &mut it.labels),
         default: None,
         value: |it| json!(it.labels),
         reset: Reset::To("None", |it| it.labels.clear()),
@@ -146,7 +213,12 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::plural("annotation"),
         kind: Kind::Map,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            METADATA,
+            "KEY=VALUE",
+            "Annotation of all objects except the pods, KEY=VALUE",
+        ),
+        parser: &Edits(values::annotation, |it| &mut it.annotations),
         default: None,
         value: |it| json!(it.annotations),
         reset: Reset::To("None", |it| it.annotations.clear()),
@@ -156,7 +228,8 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::plural("pod-label"),
         kind: Kind::Map,
-        flag: Flag::InStruct,
+        flag: Flag::new(METADATA, "KEY=VALUE", "Label of the pods, KEY=VALUE"),
+        parser: &Edits(values::label, |it| &mut it.pod_labels),
         default: None,
         value: |it| json!(it.pod_labels),
         reset: Reset::To("None", |it| it.pod_labels.clear()),
@@ -166,7 +239,8 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::plural("pod-annotation"),
         kind: Kind::Map,
-        flag: Flag::InStruct,
+        flag: Flag::new(METADATA, "KEY=VALUE", "Annotation of the pods, KEY=VALUE"),
+        parser: &Edits(values::key_value, |it| &mut it.pod_annotations),
         default: None,
         value: |it| json!(it.pod_annotations),
         reset: Reset::To("None", |it| it.pod_annotations.clear()),
@@ -177,7 +251,15 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: Name::of("service-account"),
         kind: Kind::Text,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            POD,
+            "NAME",
+            "ServiceAccount of the pods; stored in the pod template",
+        ),
+        parser: &One(values::object_name, |it, name| {
+            let template = it.pod_template.as_ref();
+            it.pod_template = Some(PodTemplate::with_service_account(template, &name));
+        }),
         default: None,
         value: |_| json!(null),
         reset: Reset::Unsupported,
@@ -187,7 +269,13 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: POD_TEMPLATE,
         kind: Kind::Object,
-        flag: Flag::InStruct,
+        flag: Flag::new(
+            POD,
+            "FILE",
+            "File with a partial Kubernetes pod template to add to the pods, or - for standard \
+             input",
+        ),
+        parser: &FromFile,
         default: None,
         value: |it| json!(it.pod_template),
         reset: Reset::To("None", |it| it.pod_template = None),

@@ -12,15 +12,11 @@ use crate::ensemble::intent::network_policy::ClientSource;
 use crate::ensemble::intent::network_policy::parse_cidr;
 use crate::ensemble::intent::placement::Toleration;
 
-/// A user id, or none.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct User(pub Option<i64>);
-
 /// A key and its new value. `None` removes the key, as in `kubectl label`.
 pub(crate) type Edit = (String, Option<String>);
 
 /// Parses `KEY=VALUE` or `KEY-` with a valid label or annotation key.
-pub(crate) fn key_value(text: &str) -> Result<Edit, String> {
+pub(super) fn key_value(text: &str) -> Result<Edit, String> {
     let (key, value) = match (text.split_once('='), text.strip_suffix('-')) {
         (Some((key, value)), _) => (key, Some(value.to_owned())),
         (None, Some(key)) => (key, None),
@@ -72,14 +68,14 @@ pub(crate) fn label_key(text: &str) -> Result<String, String> {
     }
 }
 
-pub(crate) fn cidr(text: &str) -> Result<String, String> {
+pub(super) fn cidr(text: &str) -> Result<String, String> {
     parse_cidr(text)
         .map(|_| text.to_owned())
         .ok_or_else(|| "expected a CIDR, such as 10.0.0.0/8".to_owned())
 }
 
 /// `KEY`, `KEY=VALUE`, `KEY:EFFECT`, `KEY=VALUE:EFFECT`, `*` or `*:EFFECT`.
-pub(crate) fn toleration(text: &str) -> Result<Toleration, String> {
+pub(super) fn toleration(text: &str) -> Result<Toleration, String> {
     let (taint, effect) = match text.split_once(':') {
         Some((taint, effect)) => (taint, Some(effect)),
         None => (text, None),
@@ -103,21 +99,21 @@ pub(crate) fn toleration(text: &str) -> Result<Toleration, String> {
 }
 
 /// A user id, or `none`.
-pub(crate) fn user(text: &str) -> Result<User, String> {
+pub(super) fn user(text: &str) -> Result<Option<i64>, String> {
     match text {
-        "none" => Ok(User(None)),
+        "none" => Ok(None),
         "0" => Err("ZooKeeper must not run as root".to_owned()),
         _ => text
             .parse()
             .ok()
             .filter(|uid| 0 < *uid)
-            .map(|uid| User(Some(uid)))
+            .map(Some)
             .ok_or_else(|| "expected a user id or none".to_owned()),
     }
 }
 
 /// Whole seconds. The upper limit leaves a server half of its pod's grace period to stop.
-pub(crate) fn shutdown_delay(text: &str) -> Result<u32, String> {
+pub(super) fn shutdown_delay(text: &str) -> Result<u32, String> {
     let delay = duration(text)?;
     u32::try_from(delay.as_secs())
         .ok()
@@ -125,7 +121,7 @@ pub(crate) fn shutdown_delay(text: &str) -> Result<u32, String> {
         .ok_or_else(|| "expected whole seconds from 1s to 30s".to_owned())
 }
 
-pub(crate) fn client_source(text: &str) -> Result<ClientSource, String> {
+pub(super) fn client_source(text: &str) -> Result<ClientSource, String> {
     let (namespace, selector) = match (text.contains('='), text.split_once(':')) {
         (true, Some((namespace, selector))) => (Some(namespace), Some(selector)),
         (true, None) => (None, Some(text)),
@@ -177,11 +173,25 @@ fn network(text: &str, address: IpAddr) -> Result<String, String> {
     Ok(cidr)
 }
 
-pub(crate) fn certificate_name(text: &str) -> Result<String, &'static str> {
+pub(super) fn certificate_name(text: &str) -> Result<String, String> {
     let name = text.to_ascii_lowercase();
     match text.parse::<IpAddr>() {
         Ok(address) => Ok(address.to_string()),
         Err(_) if labels::is_object_name(name.strip_prefix("*.").unwrap_or(&name)) => Ok(name),
-        Err(_) => Err("expected a DNS name, *.DOMAIN or an IP address, without a port"),
+        Err(_) => Err("expected a DNS name, *.DOMAIN or an IP address, without a port".to_owned()),
     }
+}
+
+/// Returns the choice that the text names, in any case.
+pub(super) fn one_of(choices: &[&str], text: &str) -> Result<String, String> {
+    let found = choices.iter().find(|it| it.eq_ignore_ascii_case(text));
+    found
+        .map(ToString::to_string)
+        .ok_or_else(|| format!("expected one of {}", choices.join(", ")))
+}
+
+/// Returns the key of a `KEY-` argument.
+pub(crate) fn removed_key(text: &str) -> Option<&str> {
+    let key = text.strip_suffix('-')?;
+    (!key.is_empty() && !key.contains('=')).then_some(key)
 }

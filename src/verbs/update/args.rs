@@ -4,9 +4,9 @@ use clap::Args;
 
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::EnsembleName;
-use crate::flags::create::UpdateFlags;
 use crate::flags::disks::DiskFlags;
-use crate::flags::generated::Unset;
+use crate::flags::update::Unset;
+use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers;
 
 /// Update an ensemble: image, memory, settings and other flags of `create`; affected servers are

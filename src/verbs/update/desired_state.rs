@@ -6,11 +6,13 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::settings::quantity;
+use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::apply_to_intent::apply_update;
-use crate::flags::create::UpdateFlags;
+use crate::flags::update::UpdateFlags;
 use crate::verbs::update::args::UpdateArgs;
 use crate::workflow::credentials::required_secrets::with_current_users;
 use crate::workflow::update::undo::on_present_disks;
@@ -45,18 +47,17 @@ pub(crate) async fn desired_ensemble(
     }
     let detection = args
         .change
-        .policy
-        .detection(current.network_policy, PolicyDetection::None);
+        .policy_detection(current.network_policy, PolicyDetection::None);
     let (mut base, mut change) = (current.clone(), args.change.clone());
     // The size before an unfinished expansion means what it means for `--undo`.
     if let Some(before) = seen.intent_before_update()
         && before.disk_size() < current.disk_size()
         && !args.disks.replace_disks
         && !seen.is_moving_disks()
-        && let Some(asked) = change
-            .storage
-            .take_if(|it| Some(&*it) == before.disk_size())
+        && let Some(Ok(asked)) = change.get(STORAGE).map(quantity::storage)
+        && Some(&asked) == before.disk_size()
     {
+        change.set(STORAGE, None);
         base.storage = on_present_disks(context, seen, &current, before.clone())
             .await?
             .storage;

@@ -1,52 +1,29 @@
-//! Translates fields into command-line arguments, so that both share their validation.
+//! Passes the fields of a `spec` to the parsers of their settings, and those of a backup schedule to the
+//! flags with which its CronJob stores it.
 
 use std::error::Error as _;
 
 use clap::Arg;
-use clap::ArgMatches;
-use clap::Args as _;
-use clap::Command;
-use clap::FromArgMatches as _;
-use clap::error::ContextKind;
-use clap::error::ContextValue;
-use clap::error::ErrorKind;
+use clap::CommandFactory as _;
+use clap::builder::PossibleValue;
 use serde_json::Value;
 use serde_json::json;
 
 use crate::apply::flags::ensemble_file::problem::Problem;
 use crate::apply::flags::ensemble_file::spec::BackupSpec;
 use crate::apply::flags::ensemble_file::spec::Spec;
-use crate::ensemble::intent::voter_count::InvalidSize;
-use crate::ensemble::notation::Name;
+use crate::backup::ScheduleFlags;
 use crate::ensemble::notation::camel_case;
 use crate::ensemble::settings;
+use crate::ensemble::settings::definition::Setting;
+use crate::ensemble::settings::pods::POD_TEMPLATE;
+use crate::ensemble::settings::servers::REPLICAS;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::create::EnsembleFlags;
+use crate::flags::update::UpdateFlags;
 use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
 use crate::ui::format::spelling::nearest;
-
-/// The flags of `create` that describe an ensemble.
-pub(super) fn command() -> Command {
-    EnsembleFlags::augment_args(Command::new("spec").no_binary_name(true))
-}
-
-pub(super) fn field_of(flag: &Arg) -> String {
-    let long = flag.get_long().unwrap_or_default();
-    let mut names = settings::all()
-        .map(|it| it.name)
-        .chain([ACCOUNT_ANNOTATIONS]);
-    names
-        .find(|it| it.flag == long)
-        .map_or_else(|| camel_case(long), Name::field)
-}
-
-pub(super) fn choices(flag: &Arg) -> Vec<String> {
-    flag.get_possible_values()
-        .iter()
-        .map(|it| it.get_name().to_owned())
-        .collect()
-}
 
 /// Returns a flag's value for each part of a field, with the part's index or key.
 fn values(field: &Value) -> Vec<(Option<String>, String)> {
@@ -66,58 +43,53 @@ fn values(field: &Value) -> Vec<(Option<String>, String)> {
     }
 }
 
-/// Parses the fields as the flags of `create`, except the pod template, whose flag names a file.
-pub(super) fn parse(spec: &Spec) -> Result<EnsembleFlags, Problem> {
-    let mut fields = json!(spec);
-    fields["podTemplate"].take();
-    let (_, matches) = parse_fields(&fields, &command())?;
-    EnsembleFlags::from_arg_matches(&matches).map_err(Problem::new)
-}
-
-/// Returns the fields as arguments, and what `flags` made of them.
-pub(super) fn parse_fields(
-    fields: &Value,
-    flags: &Command,
-) -> Result<(Vec<String>, ArgMatches), Problem> {
-    let mut given = Vec::new();
-    for flag in flags.get_arguments() {
-        let long = flag.get_long().unwrap_or_default();
-        for (part, value) in values(&fields[field_of(flag)]) {
-            if flag.get_action().takes_values() {
-                given.push((format!("--{long}={value}"), flag, part, value));
-            } else if value == "true" {
-                given.push((format!("--{long}"), flag, part, value));
-            }
+/// Checks each field with the parser of its setting. The pod template has its own.
+pub(super) fn settings(spec: &Spec) -> Result<EnsembleFlags, Problem> {
+    let mut change = UpdateFlags::default();
+    for setting in settings::all().filter(|it| it.name != POD_TEMPLATE) {
+        let field = setting.name.field();
+        let mut given = spec.settings.get(&field).map(values).unwrap_or_default();
+        if setting.flag.value_name.is_none() {
+            given.retain(|(_, value)| value == "true");
+        }
+        for (part, value) in &given {
+            setting.parser.check(value).map_err(|why| {
+                let mut problem = invalid_value(setting, value, why).under(&field);
+                problem.path.extend(part.clone());
+                problem
+            })?;
+        }
+        change.set(setting.name, given.into_iter().map(|it| it.1));
+    }
+    for setting in settings::all().filter(|it| change.has(it.name)) {
+        if let Some(other) = setting.flag.conflicts.iter().find(|it| change.has(**it)) {
+            return Err(
+                Problem::new(format!("it cannot be used with {}", other.field()))
+                    .hint("remove one of the two")
+                    .under(setting.name.field()),
+            );
         }
     }
-    let mut parser = flags.clone();
-    let error = match parser.try_get_matches_from_mut(given.iter().map(|it| &it.0)) {
-        Ok(matches) => return Ok((given.into_iter().map(|it| it.0).collect(), matches)),
-        Err(error) => error,
-    };
-    for (argument, flag, part, value) in given {
-        if let Err(error) = parser.try_get_matches_from_mut([argument])
-            && error.kind() != ErrorKind::MissingRequiredArgument
-        {
-            let mut problem = invalid_value(&error, flag, &value).under(field_of(flag));
-            problem.path.extend(part);
-            return Err(problem);
-        }
-    }
-    Err(conflict(&error, &parser))
+    Ok(EnsembleFlags { change })
 }
 
-fn invalid_value(error: &clap::Error, flag: &Arg, value: &str) -> Problem {
-    match error.source() {
-        Some(why) if why.is::<InvalidSize>() && value == "0" => return Problem::new(why).hint(
+fn invalid_value(setting: &Setting, value: &str, why: String) -> Problem {
+    let problem = Problem::new(why);
+    if setting.name == REPLICAS && value == "0" {
+        return problem.hint(
             "a file cannot stop an ensemble; `scale` with --replicas 0 prints the commands that do",
-        ),
-        Some(why) => return Problem::new(why),
-        None => {}
+        );
     }
-    let choices = choices(flag);
-    let problem = Problem::new(format!("expected one of {}", choices.join(", ")));
-    let names = || choices.iter().map(String::as_str);
+    let choices = setting.parser.choices();
+    with_meant_choice(
+        problem,
+        value,
+        &Vec::from_iter(choices.iter().map(|it| it.0)),
+    )
+}
+
+fn with_meant_choice(problem: Problem, value: &str, choices: &[&str]) -> Problem {
+    let names = || choices.iter().copied();
     match names()
         .find(|it| it.eq_ignore_ascii_case(value))
         .or_else(|| nearest(value, names()))
@@ -127,22 +99,37 @@ fn invalid_value(error: &clap::Error, flag: &Arg, value: &str) -> Problem {
     }
 }
 
-fn conflict(error: &clap::Error, flags: &Command) -> Problem {
-    let field = |kind: ContextKind| {
-        let named = match error.get(kind)? {
-            ContextValue::Strings(all) => all.first()?.clone(),
-            one => one.to_string(),
-        };
-        flags
-            .get_arguments()
-            .find(|it| it.to_string() == named)
-            .map(field_of)
-    };
-    let [one, other] =
-        [ContextKind::InvalidArg, ContextKind::PriorArg].map(|it| field(it).unwrap_or_default());
-    Problem::new(format!("it cannot be used with {other}"))
-        .hint("remove one of the two")
-        .under(one)
+/// Returns the field of `spec.backup` that stands for a flag of `backup`.
+pub(super) fn field_of(flag: &Arg) -> String {
+    match flag.get_long().unwrap_or_default() {
+        long if long == ACCOUNT_ANNOTATIONS.flag => ACCOUNT_ANNOTATIONS.field(),
+        long => camel_case(long),
+    }
+}
+
+/// Returns the arguments of a schedule, each of which is valid on its own.
+pub(super) fn schedule(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
+    let flags = ScheduleFlags::command().mut_args(|it| it.required(false));
+    let (fields, mut arguments) = (json!(backup), Vec::new());
+    for flag in flags.get_arguments() {
+        for (part, value) in values(&fields[field_of(flag)]) {
+            let argument = format!("--{}={value}", flag.get_long().unwrap_or_default());
+            if let Err(error) = flags.clone().try_get_matches_from([&argument]) {
+                let possible = flag.get_possible_values();
+                let choices: Vec<&str> = possible.iter().map(PossibleValue::get_name).collect();
+                let why = error.source().map_or_else(
+                    || format!("expected one of {}", choices.join(", ")),
+                    ToString::to_string,
+                );
+                let problem = with_meant_choice(Problem::new(why), &value, &choices);
+                let mut problem = problem.under(field_of(flag));
+                problem.path.extend(part);
+                return Err(problem);
+            }
+            arguments.push(argument);
+        }
+    }
+    Ok(arguments)
 }
 
 pub(super) fn problem(error: Error) -> Problem {

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use clap::CommandFactory as _;
 use serde_json::json;
 
 use crate::apply::flags::ensemble_file::arguments;
@@ -12,7 +11,6 @@ use crate::apply::flags::ensemble_file::spec::ClientCertificateSpec;
 use crate::apply::flags::ensemble_file::spec::MonitoringSpec;
 use crate::apply::flags::ensemble_file::spec::Spec;
 use crate::apply::flags::ensemble_file::spec::UserSpec;
-use crate::backup::ScheduleFlags;
 use crate::backup::parse_schedule;
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::client_secret::DEFAULT_DAYS;
@@ -24,8 +22,10 @@ use crate::ensemble::intent::ineffective_settings;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::notation::Notation;
 use crate::ensemble::settings;
+use crate::ensemble::settings::access::SERVICE_TYPE;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::IMAGE;
 use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::ensemble::settings::values;
 use crate::error::Error;
@@ -38,7 +38,7 @@ use crate::flags::security::user_name;
 impl Spec {
     /// Returns the equivalent flags of `create`, without the pod template.
     pub(crate) fn flags(&self) -> Result<EnsembleFlags, Error> {
-        arguments::parse(self).map_err(Problem::in_spec)
+        arguments::settings(self).map_err(Problem::in_spec)
     }
 
     /// Returns the desired state. `base` has the values of omitted fields.
@@ -51,16 +51,16 @@ impl Spec {
     }
 
     fn validate(&self, mut base: Ensemble) -> Result<Declaration, Problem> {
-        let mut flags = arguments::parse(self)?;
+        let mut flags = arguments::settings(self)?;
         // An ensemble may keep an old release, a harmful setting or an external Service, so only
         // `apply` can judge those.
-        base.image = flags.change.image.take().unwrap_or(base.image);
+        let stored = flags
+            .change
+            .store(&mut base, |it| [IMAGE, SERVICE_TYPE].contains(&it.name));
+        stored.map_err(arguments::problem)?;
+        flags.change.set(IMAGE, None);
         base.config
             .extend(self.get::<Labels>(CONFIG).unwrap_or_default());
-        base.service.kind = flags
-            .change
-            .service_type
-            .map_or(base.service.kind, Into::into);
         base.metrics_disabled &= self.monitoring.is_none();
         base.jvm_flags = self.get(JVM_FLAGS).unwrap_or(base.jvm_flags);
         if let Some(template) = self.get(POD_TEMPLATE).filter(|it| *it != json!({})) {
@@ -172,8 +172,7 @@ fn backup(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
     // The fields that are there come first, so that a missing one hides none of their mistakes.
     let mut present = backup.clone();
     present.schedule.take_if(|it| it == "none");
-    let flags = ScheduleFlags::command().mut_args(|it| it.required(false));
-    let (given, _) = arguments::parse_fields(&json!(present), &flags)?;
+    let given = arguments::schedule(&present)?;
     if present.to.is_none() || present.schedule.is_none() {
         return Err(
             Problem::new("backups need a schedule and a destination").hint(

@@ -1,20 +1,18 @@
-//! The JSON schema of an ensemble file, generated from its types and from the help of the flags.
+//! The JSON schema of an ensemble file, generated from its types and from the table of settings.
 
 use std::sync::LazyLock;
 
-use clap::Arg;
 use schemars::generate::SchemaSettings;
 use serde_json::Map;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::apply::flags::ensemble_file::arguments;
 use crate::apply::flags::ensemble_file::kubernetes_forms;
 use crate::apply::flags::ensemble_file::spec::Document;
 use crate::apply::flags::ensemble_file::spec::KIND;
 use crate::ensemble::settings;
 use crate::ensemble::settings::definition::Kind;
-use crate::flags::create::with_default;
+use crate::ensemble::settings::definition::Setting;
 use crate::view::API_VERSION;
 
 /// The keyword in [`SHAPE`] for the form of a value, such as `SIZE`.
@@ -31,17 +29,12 @@ pub(super) static SHAPE: LazyLock<Value> = LazyLock::new(|| {
         .to_value();
     let fields = &mut shape["properties"]["spec"]["properties"];
     let mut all: Map<String, Value> = settings::all()
-        .map(|it| (it.name.field(), of_kind(it.kind)))
+        .map(|it| (it.name.field(), of_setting(it)))
         .collect();
     all.extend(fields.as_object().cloned().unwrap_or_default());
     *fields = all.into();
     fields["podTemplate"]["description"] =
         "A partial Kubernetes pod template to add to the pods.".into();
-    for flag in arguments::command().get_arguments() {
-        if let Some(field) = fields.get_mut(arguments::field_of(flag)) {
-            describe(field, &with_default(flag.clone()));
-        }
-    }
     fields["tolerations"]["items"][PLACEHOLDER] = "KEY=VALUE:EFFECT".into();
     shape
 });
@@ -88,25 +81,30 @@ fn of_kind(kind: Kind) -> Value {
     }
 }
 
-fn describe(field: &mut Value, flag: &Arg) {
-    if let (None, Some(help)) = (field.get("description"), flag.get_help()) {
-        let help = help.to_string().replace(" (can be repeated)", "");
-        let help = help.replace(" (the default without a value)", "");
-        field["description"] = help.trim_end_matches(", KEY=VALUE").into();
-    }
-    let value = match type_of(field) {
-        "array" => &mut field["items"],
-        "string" => field,
-        _ => return,
+fn of_setting(setting: &Setting) -> Value {
+    let mut field = of_kind(setting.kind);
+    let help = setting
+        .flag
+        .help
+        .replace(" (the default without a value)", "");
+    let help = help.trim_end_matches(", KEY=VALUE");
+    field["description"] = match setting.default {
+        Some(default) => format!("{help} [default: {default}]").into(),
+        None => help.into(),
     };
-    let choices = arguments::choices(flag);
+    let value = match setting.kind {
+        Kind::List => &mut field["items"],
+        Kind::Text => &mut field,
+        _ => return field,
+    };
+    let choices: Vec<&str> = setting.parser.choices().iter().map(|it| it.0).collect();
     if choices.is_empty() {
-        let name = flag.get_value_names().and_then(<[_]>::first);
-        value[PLACEHOLDER] = name.map(ToString::to_string).into();
+        value[PLACEHOLDER] = setting.flag.value_name.into();
     } else {
         value[PLACEHOLDER] = choices.join("|").into();
         value["enum"] = choices.into();
     }
+    field
 }
 
 /// Admits what the reader converts: any scalar for a string, a quoted number or Boolean,

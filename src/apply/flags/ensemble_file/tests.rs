@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use clap::Args as _;
 use clap::CommandFactory as _;
 use clap::FromArgMatches as _;
 use serde_json::Value;
@@ -11,12 +12,17 @@ use serde_json::json;
 use super::*;
 use crate::backup::ScheduleFlags;
 use crate::ensemble::Ensemble;
+use crate::ensemble::settings;
 use crate::flags::create::EnsembleFlags;
 
 /// A file in which the fields of `spec` start in line 5.
 fn file(spec: &str) -> String {
     let spec = spec.replace('\n', "\n  ");
     format!("apiVersion: kubectl-zk/v1\nkind: Ensemble\nmetadata: {{name: zk}}\nspec:\n  {spec}\n")
+}
+
+fn command() -> clap::Command {
+    EnsembleFlags::augment_args(clap::Command::new("create").no_binary_name(true))
 }
 
 fn named(name: &str) -> String {
@@ -59,10 +65,11 @@ fn every_flag_has_a_documented_field() {
     let fields = schema::SHAPE["properties"]["spec"]["properties"]
         .as_object()
         .unwrap();
-    let flags: Vec<String> = arguments::command()
-        .get_arguments()
-        .map(arguments::field_of)
-        .collect();
+    let field_of = |flag: &clap::Arg| {
+        let setting = settings::all().find(|it| flag.get_long() == Some(it.name.flag));
+        setting.map_or_else(|| arguments::field_of(flag), |it| it.name.field())
+    };
+    let flags: Vec<String> = command().get_arguments().map(field_of).collect();
     let only_flags: Vec<_> = flags
         .iter()
         .filter(|it| !fields.contains_key(*it))
@@ -127,7 +134,7 @@ fn fields_equal_their_flags() {
             "--label a=1.0 --pod-label a=1.0 --pod-label b=1.0",
         ),
     ] {
-        let matches = arguments::command().try_get_matches_from(line.split_whitespace());
+        let matches = command().try_get_matches_from(line.split_whitespace());
         let flags = EnsembleFlags::from_arg_matches(&matches.unwrap()).unwrap();
         assert_eq!(spec_of(fields).flags().unwrap(), flags, "{fields}");
         assert!(matches_schema(&file(fields)), "{fields}");

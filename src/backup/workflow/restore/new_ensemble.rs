@@ -19,6 +19,8 @@ use crate::engine::refusal_hints::create::create_refusal_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::variable_defaults::OmittedFlags;
+use crate::ensemble::settings::access::ALLOW_FROM;
+use crate::ensemble::settings::access::NETWORK_POLICY;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
@@ -26,7 +28,6 @@ use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::file_argument::is_standard_input;
-use crate::flags::network_policy::PolicyFlags;
 use crate::flags::security::protect;
 use crate::health::danger::Setting;
 use crate::plan::create::start_resume_or_refuse::object_conflict;
@@ -83,14 +84,13 @@ async fn restore_first_disk(
 ) -> Result<(Ensemble, String), Error> {
     let ui = context.ui;
     let mut stored = prepared.stored_settings(context, name).await?;
-    if desired.change.policy == PolicyFlags::default() {
+    if !desired.change.has(NETWORK_POLICY) && !desired.change.has(ALLOW_FROM) {
         prepared.admit_clients_of_source(context, &mut stored);
     }
     let omitted = OmittedFlags {
         policy: desired
             .change
-            .policy
-            .detection(stored.network_policy, prepared.policy_detection(&stored)),
+            .policy_detection(stored.network_policy, prepared.policy_detection(&stored)),
         ..desired.omitted()
     };
     let explicit = ExplicitSettings::of(&desired.change);

@@ -11,11 +11,15 @@ use crate::ensemble::intent::heap;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::settings::servers::CONFIG;
+use crate::ensemble::settings::servers::HEAP;
+use crate::ensemble::settings::servers::JVM_FLAGS;
+use crate::ensemble::settings::servers::MEMORY;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::create::UpdateFlags;
+use crate::flags::update::UpdateFlags;
 use crate::health::danger;
 use crate::health::danger::Mismatch;
 use crate::health::danger::Setting;
@@ -78,16 +82,15 @@ pub(super) struct ExplicitSettings(pub(super) Vec<Setting>);
 
 impl ExplicitSettings {
     pub(super) fn of(flags: &UpdateFlags) -> Self {
-        let jvm_flags = flags.jvm_flags.as_deref().unwrap_or_default();
-        let has_memory = flags.memory.is_some()
-            || flags.heap.is_some()
-            || heap::max_from_flags(jvm_flags).is_some();
-        let mut entries = flags.config.iter().filter_map(|it| it.split_once('='));
+        let jvm_flags = flags.get(JVM_FLAGS).unwrap_or_default();
+        let has_memory =
+            flags.has(MEMORY) || flags.has(HEAP) || heap::max_from_flags(jvm_flags).is_some();
+        let mut entries = flags.all(CONFIG).iter().filter_map(|it| it.split_once('='));
         let has_init_limit = entries.any(|(key, _)| key.trim() == INIT_LIMIT);
         let given = [
             max_buffer_errors::from_jvm_flags(jvm_flags).map(|_| Setting::MaxBuffer),
             has_memory.then_some(Setting::Memory),
-            flags.storage.as_ref().map(|_| Setting::Storage),
+            flags.has(STORAGE).then_some(Setting::Storage),
             has_init_limit.then_some(Setting::InitLimit),
         ];
         Self(given.into_iter().flatten().collect())
