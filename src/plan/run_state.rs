@@ -25,6 +25,8 @@ pub(crate) struct Run {
     pub(crate) marked: bool,
     /// Whether the run has applied objects.
     pub(crate) applied: bool,
+    /// The servers whose StatefulSets the run has given a new template.
+    pub(crate) new_templates: BTreeSet<ServerId>,
     /// Whether the run has expanded disks.
     pub(crate) grown: bool,
     /// The server whose disk the run has deleted.
@@ -73,7 +75,11 @@ impl Run {
             Step::Barrier { .. } => self.barrier = self.version,
             Step::Mark { .. } | Step::Restart { .. } => self.marked = true,
             Step::WriteIntent { .. } => self.intended = true,
-            Step::Apply { .. } | Step::Start { .. } => self.applied = true,
+            Step::Apply { servers, .. } => {
+                self.applied = true;
+                self.new_templates.extend(servers);
+            }
+            Step::Start { .. } => self.applied = true,
             Step::Grow { .. } => self.grown = true,
             Step::Empty { server, .. } => self.emptied = Some(*server),
             _ => {}

@@ -1,7 +1,6 @@
 //! Decides which servers try a new pod template first. The others keep their templates until one of
 //! those canaries has served, so that a pod which is lost meanwhile returns with working settings.
 
-use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::ensemble::Member;
@@ -24,12 +23,10 @@ pub(crate) const DROPPED_OUT: &str =
 /// The order in which one pass of an update changes the StatefulSets. The default changes all at once.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CanaryPlan {
-    /// The revision of each template that the pass replaces.
-    old_revisions: BTreeMap<ServerId, Option<String>>,
+    /// The servers whose templates the pass replaces.
+    old: BTreeSet<ServerId>,
     /// The servers that keep their templates until a canary has served.
     withheld: BTreeSet<ServerId>,
-    /// The withheld servers for whose templates the StatefulSet controller has yet to report a revision.
-    unreported: BTreeSet<ServerId>,
     /// The servers that are down through no fault of this or an unfinished update.
     down_before: BTreeSet<ServerId>,
     /// Whether the canaries may drop out, and need to stay in sync only briefly.
@@ -55,10 +52,6 @@ impl CanaryPlan {
         goes_back: bool,
     ) -> Self {
         let old: Vec<&Member> = old.iter().filter_map(|id| seen.members.get(id)).collect();
-        let old_revisions = old.iter().map(|it| {
-            let of_pod = it.pod.as_ref().and_then(|pod| pod.revision.as_ref());
-            (it.id, it.template_revision().or(of_pod).cloned())
-        });
         // Settings with which one server does not start are tried only where nothing is left to lose.
         let has_failed = !goes_back && started.iter().any(|it| !is_running(it));
         let may_try = |it: &Member| {
@@ -81,29 +74,11 @@ impl CanaryPlan {
             !seen.updating || stored.is_some_and(|update| update.down_before.contains(&it.id))
         };
         let down = seen.members.values().filter(|it| is_down(it));
-        let unreported = withheld.iter().filter(|id| is_unreported(seen, **id));
         Self {
-            unreported: unreported.copied().collect(),
             down_before: down.filter(is_unrelated).map(|it| it.id).collect(),
-            old_revisions: old_revisions.collect(),
+            old: old.iter().map(|it| it.id).collect(),
             withheld,
             is_forced: false,
-        }
-    }
-
-    /// Records the revisions that are reported late, until the withheld templates are to be applied.
-    pub(super) fn look(&mut self, seen: &Observed, run: &Run) {
-        for id in &self.unreported {
-            let revision = seen.members.get(id).and_then(Member::template_revision);
-            if revision.is_some() {
-                self.old_revisions.insert(*id, revision.cloned());
-            }
-        }
-        self.unreported.retain(|id| is_unreported(seen, *id));
-        let untried = &self.withheld | &self.pending(seen, run);
-        let mut canaries = seen.members.values().filter(|it| !untried.contains(&it.id));
-        if canaries.any(|it| self.serves_latest_template(seen, it)) && !self.lacks_revisions() {
-            self.unreported.clear();
         }
     }
 
@@ -116,29 +91,13 @@ impl CanaryPlan {
         has_served && member.template_revision().is_some() && !member.has_outdated_pod()
     }
 
-    /// Only a change of revision shows that the withheld templates have been replaced, so they stay
-    /// until one of their revisions is known.
-    fn lacks_revisions(&self) -> bool {
-        self.unreported == self.withheld
-    }
-
     /// Returns the servers whose StatefulSets have yet to get the new template.
-    pub(super) fn pending(&self, seen: &Observed, run: &Run) -> BTreeSet<ServerId> {
-        let is_old = |id: &ServerId| {
-            let workload = seen.members.get(id).and_then(|it| it.workload.as_ref());
-            self.lacks_revisions()
-                || workload.is_none_or(|it| match it.revision {
-                    None => self.unreported.contains(id),
-                    Some(_) => it.revision == self.old_revisions[id],
-                })
-        };
-        let all = self.old_revisions.keys().copied();
-        all.filter(|id| !run.applied || self.withheld.contains(id) && is_old(id))
-            .collect()
+    pub(super) fn pending(&self, run: &Run) -> BTreeSet<ServerId> {
+        &self.old - &run.new_templates
     }
 
     pub(super) fn progress(&self, seen: &Observed, run: &Run) -> UpdateProgress {
-        let pending = self.pending(seen, run);
+        let pending = self.pending(run);
         let has_served = seen.update_progress().is_some_and(|it| it.has_served)
             || pending.is_empty()
                 && seen
@@ -170,7 +129,7 @@ impl CanaryPlan {
     /// Restarts the canaries, and applies the other StatefulSets once one of them serves. Returns
     /// `None` after that.
     pub(super) fn next(&self, all: &Rollout<'_>) -> Option<Next> {
-        if self.pending(all.seen, all.run).is_disjoint(&self.withheld) {
+        if self.pending(all.run).is_disjoint(&self.withheld) {
             return None;
         }
         let canaries = Rollout {
@@ -181,9 +140,6 @@ impl CanaryPlan {
             .target_members()
             .any(|it| self.serves_latest_template(all.seen, it))
         {
-            if let Some(id) = self.withheld.first().filter(|_| self.lacks_revisions()) {
-                return Some(Next::Wait(Reason::Template(*id)));
-            }
             return Some(Next::Do(Step::Apply {
                 objects: self.withheld_objects(all.seen),
                 servers: self.withheld.clone(),
@@ -209,11 +165,6 @@ impl CanaryPlan {
                 .or(unready)
                 .map(Next::Wait))
     }
-}
-
-fn is_unreported(seen: &Observed, id: ServerId) -> bool {
-    let workload = seen.members.get(&id).and_then(|it| it.workload.as_ref());
-    workload.is_some_and(|it| it.revision.is_none())
 }
 
 fn is_running(member: &Member) -> bool {

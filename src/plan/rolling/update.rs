@@ -87,11 +87,6 @@ impl Pass {
         self
     }
 
-    /// Records an observation that the planner has seen.
-    pub(crate) fn look(&mut self, seen: &Observed, run: &Run) {
-        self.canaries.look(seen, run);
-    }
-
     /// Returns `None` until the pass has stored its settings, and has anything to record about them.
     pub(crate) fn progress(&self, seen: &Observed, run: &Run) -> Option<UpdateProgress> {
         let Changes {

@@ -174,7 +174,6 @@ impl<'a> Update<'a> {
                 );
                 return Err(error.caused_by(Setback::RecoveredServer));
             }
-            planned.borrow_mut().look(seen, run);
             Ok(planned.borrow().progress(seen, run))
         };
         loop {

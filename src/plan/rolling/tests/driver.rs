@@ -50,7 +50,6 @@ impl Model for World {
         if let Next::Do(step) = &next {
             driver.assert_holds(self, step, checker.check(&self.seen, step));
         }
-        driver.state.pass.look(&self.seen, &driver.run);
         next
     }
 

@@ -113,7 +113,7 @@ fn an_apply_that_fails_halfway_is_finished_although_a_revision_was_late() {
             .filter(|it| matches!(it, Step::Apply { .. }));
         assert_eq!(applies.count(), 2, "{preview:#?}");
         update.until(&mut world, |it| matches!(it, Step::Restart { .. }));
-        let pending = update.state.pass.canaries.pending(&world.seen, &update.run);
+        let pending = update.state.pass.canaries.pending(&update.run);
         assert_eq!(pending, [id(2), id(3)].into());
         while matches!(update.decide(&world), Next::Wait(_)) && world.clock < 100 {
             world.tick();
