@@ -1,6 +1,7 @@
 //! The procedures that several verbs share. A verb parses its flags and prints the result, and a
 //! workflow runs the checks and the planners.
 
+pub(crate) mod admission;
 pub(crate) mod backup_schedule;
 pub(crate) mod batched_writes;
 pub(crate) mod change;
@@ -8,11 +9,7 @@ pub(crate) mod create;
 pub(crate) mod credentials;
 pub(crate) mod existing_znodes;
 pub(crate) mod guard;
-pub(crate) mod helper_admission;
-mod new_server_quota;
-pub(crate) mod next_pods;
 pub(crate) mod permissions;
-pub(crate) mod pod_admission;
 pub(crate) mod reused_directory;
 pub(crate) mod saved_tree;
 pub(crate) mod scale;

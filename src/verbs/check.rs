@@ -27,9 +27,9 @@ use crate::ui::Format;
 use crate::ui::View;
 use crate::ui::render;
 use crate::view::check::CheckView;
+use crate::workflow::admission::helper_pods;
+use crate::workflow::admission::restarted_pods;
 use crate::workflow::create::preflight::run_checks;
-use crate::workflow::helper_admission;
-use crate::workflow::pod_admission;
 
 /// Examples and required permissions of `check`.
 pub(crate) const VERB: VerbSpec = VerbSpec {
@@ -107,8 +107,8 @@ pub(crate) async fn run(context: &Context<'_>, args: CheckArgs) -> Result<Exit, 
     let trials = async {
         let servers = servers.await.ok()?;
         Some(futures::join!(
-            Box::pin(pod_admission::try_restart(context, &servers)),
-            Box::pin(helper_admission::try_existing(context, &servers))
+            Box::pin(restarted_pods::try_restart(context, &servers)),
+            Box::pin(helper_pods::try_existing(context, &servers))
         ))
     };
     let (seen, trials) = futures::join!(

@@ -24,8 +24,8 @@ use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 pub(crate) use crate::verbs::update::args::UpdateArgs;
 pub(crate) use crate::verbs::update::desired_state::desired_ensemble;
+use crate::workflow::admission::restarted_pods::MissingRights;
 use crate::workflow::permissions::UPDATE_NEEDS;
-use crate::workflow::pod_admission::MissingRights;
 use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
 

@@ -25,9 +25,9 @@ use crate::error::Error;
 use crate::flags::dry_run::DryRun;
 use crate::plan::simulate::Plan;
 use crate::plan::step::Step;
+use crate::workflow::admission::restarted_pods;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::verdict::Route;
-use crate::workflow::pod_admission;
 
 /// A change of a running ensemble.
 pub(crate) struct Change<'a> {
@@ -153,7 +153,7 @@ impl<'a> Change<'a> {
     ) -> Result<(), Error> {
         let context = self.drive.context;
         self.guard.check_steps(seen, foreseen, &self.goal).await?;
-        pod_admission::check_unchanged(context, seen, &plan.steps, foreseen, self.dry_run).await
+        restarted_pods::check_unchanged(context, seen, &plan.steps, foreseen, self.dry_run).await
     }
 
     /// Prints the steps of a dry run. Fails if they cannot all be predicted.

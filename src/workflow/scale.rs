@@ -38,6 +38,7 @@ use crate::plan::scheduling;
 use crate::plan::step::Step;
 use crate::ui::Format;
 use crate::ui::PromptError;
+use crate::workflow::admission::new_servers;
 use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
 use crate::workflow::change::Preview;
@@ -45,7 +46,6 @@ use crate::workflow::credentials::certificate_checks;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::verdict::Route;
-use crate::workflow::new_server_quota;
 
 /// The size to reach, and how.
 pub(crate) struct ScaleOptions {
@@ -239,7 +239,7 @@ pub(crate) async fn check_quotas(
     if servers.is_empty() {
         return Ok(());
     }
-    new_server_quota::check(context, desired, &servers).await
+    new_servers::check(context, desired, &servers).await
 }
 
 /// Servers that fit no node are never refused, because an autoscaler may add nodes.

@@ -1,9 +1,9 @@
 //! The options of `apply`, and those that it gives to the workflows.
 
-use clap::ValueEnum;
 use std::time::Duration;
 
 use clap::Args;
+use clap::ValueEnum;
 use clap::builder::NonEmptyStringValueParser;
 
 use crate::apply::plan::consent::ANY;
@@ -22,8 +22,8 @@ use crate::plan::unattended::WaitLimits;
 use crate::plan::unattended::down_before;
 use crate::plan::unattended::ownership::is_own;
 use crate::ui::Format;
+use crate::workflow::admission::restarted_pods::MissingRights;
 use crate::workflow::create::options::CreateOptions;
-use crate::workflow::pod_admission::MissingRights;
 use crate::workflow::scale::ScaleOptions;
 use crate::workflow::update::options::UpdateOptions;
 

@@ -35,7 +35,7 @@ use crate::manifest::scheduled_backup_record::declared_image;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::inherited_settings_checksum;
 use crate::manifest::scheduled_backup_record::schedule_flags;
-use crate::workflow::helper_admission;
+use crate::workflow::admission::helper_pods;
 
 /// The environment variable with the image of a schedule that declares none.
 const IMAGE_VARIABLE: &str = "KUBECTL_ZK_IMAGE";
@@ -175,7 +175,7 @@ pub(super) async fn check_admission(
         return Ok(());
     }
     let schedule = flags.to_schedule(&ensemble.name, &context.cluster.namespace, &image);
-    helper_admission::check_schedule(context, &schedule, ensemble).await
+    helper_pods::check_schedule(context, &schedule, ensemble).await
 }
 
 /// Returns false if admission keeps the CronJob from being changed.
@@ -267,10 +267,8 @@ async fn write(
             inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble).into();
     }
     if only_inherits(job.as_ref(), &parse_schedule(arguments)?)
-        && let Err(error) = Box::pin(helper_admission::check_schedule(
-            context, &schedule, ensemble,
-        ))
-        .await
+        && let Err(error) =
+            Box::pin(helper_pods::check_schedule(context, &schedule, ensemble)).await
     {
         context.ui.warning(&format!(
             "CronJob {} stays as it is: {error}; {HELPER_REMEDY}",

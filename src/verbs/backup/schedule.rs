@@ -1,9 +1,10 @@
 //! `backup --schedule`: creates, updates or deletes the CronJob that takes backups.
 
-use k8s_openapi::api::batch::v1::CronJob;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::time::Duration;
+
+use k8s_openapi::api::batch::v1::CronJob;
 
 use crate::backup::flags::backup_schedule;
 use crate::backup::flags::backup_schedule::ScheduleFlags;
@@ -40,7 +41,7 @@ use crate::verbs::backup::args::LegacyScheduleArgs;
 use crate::verbs::backup::args::NONE;
 use crate::verbs::backup::schedule_settings;
 use crate::verbs::backup::secrets;
-use crate::workflow::helper_admission;
+use crate::workflow::admission::helper_pods;
 
 /// How long a dry run waits for the cluster, which is optional.
 const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -195,10 +196,7 @@ async fn apply_schedule(
     }
     require_dependencies(context, schedule).await?;
     schedule_objects(context, name).await?;
-    Box::pin(helper_admission::check_schedule(
-        context, schedule, &settings,
-    ))
-    .await?;
+    Box::pin(helper_pods::check_schedule(context, schedule, &settings)).await?;
     if dry_run == DryRun::Server {
         context.cluster.check_schedule(&documents).await?;
         context.print_api_warnings();

@@ -10,7 +10,7 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::scheduling;
-use crate::workflow::new_server_quota;
+use crate::workflow::admission::new_servers;
 
 /// Submits the first server's pod as a dry run, and its claim unless disks exist. A missing
 /// permission is only a warning.
@@ -72,7 +72,7 @@ async fn check_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), E
 /// Checks the servers' combined requirements against the resource quotas.
 pub(super) async fn check_quotas(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
     let servers = found.ensemble.roles().into_keys().collect();
-    new_server_quota::check(context, &found.ensemble, &servers).await
+    new_servers::check(context, &found.ensemble, &servers).await
 }
 
 fn warn_if_forbidden(

@@ -37,13 +37,13 @@ use crate::rights::requirement::Need;
 use crate::view::check::CheckResult;
 use crate::view::check::CheckedView;
 use crate::view::preflight::PreflightView;
+use crate::workflow::admission::helper_pods;
 use crate::workflow::create::admission::check_quotas;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::create::reserve_name::check_create_conflict;
 use crate::workflow::create::reserve_name::exists;
 use crate::workflow::create::reserve_name::plan_creation;
 use crate::workflow::create::retained_settings;
-use crate::workflow::helper_admission;
 
 /// The number of concurrent access reviews.
 const CONCURRENT_REVIEWS: usize = 8;
@@ -194,10 +194,9 @@ impl PreflightChecks<'_> {
     async fn helper_pods(&self) -> Vec<CheckedView> {
         let Rule { id, fine, .. } = REFUSED_HELPER;
         let row = |result: CheckResult, text: String| CheckedView::before(id, result, text, None);
-        let mut trials = helper_admission::try_both(self.context, self.ensemble, None).await;
+        let mut trials = helper_pods::try_both(self.context, self.ensemble, None).await;
         if matches!(trials.backup, PodTrial::Admitted) && !self.found.is_some_and(exists) {
-            trials.backup =
-                helper_admission::room_beside_new_servers(self.context, self.ensemble).await;
+            trials.backup = helper_pods::room_beside_new_servers(self.context, self.ensemble).await;
         }
         match (
             [trials.restore_problem(), trials.backup_problem()],

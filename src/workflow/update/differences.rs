@@ -1,5 +1,7 @@
 //! Computes what an update must change.
 
+use std::collections::BTreeSet;
+
 use crate::cluster::Fault;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
@@ -20,9 +22,8 @@ use crate::observation::object_facts::qualified_name;
 use crate::plan::rolling::move_disks::OldDisks;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
-use crate::workflow::pod_admission::Templates;
+use crate::workflow::admission::restarted_pods::Templates;
 use crate::workflow::update::options::UpdateOptions;
-use std::collections::BTreeSet;
 
 /// The differences in the intent and in each object, and the new pod templates.
 pub(super) async fn changes(

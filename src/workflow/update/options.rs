@@ -8,8 +8,8 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::plan::unattended::WaitLimits;
+use crate::workflow::admission::restarted_pods::MissingRights;
 use crate::workflow::guard::verdict::Route;
-use crate::workflow::pod_admission::MissingRights;
 
 #[derive(Clone)]
 pub(crate) struct UpdateOptions {

@@ -40,15 +40,15 @@ use crate::plan::unattended::WaitLimits;
 use crate::plan::unattended::has_recovered;
 use crate::plan::unattended::limit_wait;
 use crate::plan::unattended::ownership::is_own;
+use crate::workflow::admission::restarted_pods;
+use crate::workflow::admission::restarted_pods::PodChange;
+use crate::workflow::admission::restarted_pods::Templates;
 use crate::workflow::backup_schedule;
 use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
 use crate::workflow::change::Preview;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard::Guard;
-use crate::workflow::pod_admission;
-use crate::workflow::pod_admission::PodChange;
-use crate::workflow::pod_admission::Templates;
 use crate::workflow::update::completion_record;
 use crate::workflow::update::differences;
 use crate::workflow::update::differences::changes;
@@ -307,7 +307,7 @@ impl Phases for Update<'_> {
             missing_rights: options.missing_rights,
             may_ask: !options.force && !options.how.is_dry_run(),
         };
-        pod_admission::check(self.context, &pods, &steps).await
+        restarted_pods::check(self.context, &pods, &steps).await
     }
 
     async fn check(&self, Preview { seen, plan }: &Preview) -> Result<(), Error> {

@@ -33,8 +33,8 @@ use crate::plan::guard::Evidence;
 use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
 use crate::ui::Ui;
-use crate::workflow::next_pods;
-use crate::workflow::pod_admission::trial_pod;
+use crate::workflow::admission::next_pods;
+use crate::workflow::admission::restarted_pods::trial_pod;
 
 /// Raises the settings of a new ensemble. A size that the user gave in `flags` is never changed.
 pub(super) fn adapt_settings(

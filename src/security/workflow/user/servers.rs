@@ -30,11 +30,11 @@ use crate::plan::step::Next;
 use crate::security::plan::user::UserStep;
 use crate::security::workflow::user::account::Account;
 use crate::security::workflow::user::account::attempt;
+use crate::workflow::admission::restarted_pods;
 use crate::workflow::credentials::acl_rewrite::REQUEST_TIMEOUT;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::verdict::Route;
-use crate::workflow::pod_admission;
 use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
 
@@ -112,7 +112,7 @@ pub(super) async fn require_restartable(
         return Ok(());
     }
     let foreseen = restarts(&changes.templates);
-    pod_admission::check_unchanged(context, &seen, &plan.steps, &foreseen, change.dry_run).await
+    restarted_pods::check_unchanged(context, &seen, &plan.steps, &foreseen, change.dry_run).await
 }
 
 /// Updates the servers to the users and the password revisions of the Secrets.

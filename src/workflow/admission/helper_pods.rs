@@ -23,9 +23,9 @@ use crate::plan::quota_room::Usage;
 use crate::plan::quota_room::limits;
 use crate::plan::quota_room::pod_usage;
 use crate::plan::quota_room::shortfall_of_new;
-use crate::workflow::pod_admission::passes_policies;
-use crate::workflow::pod_admission::trial_pod;
-use crate::workflow::pod_admission::unknown;
+use crate::workflow::admission::restarted_pods::passes_policies;
+use crate::workflow::admission::restarted_pods::trial_pod;
+use crate::workflow::admission::restarted_pods::unknown;
 
 /// Tries the pods of an existing ensemble, with its schedule if it has one.
 pub(crate) async fn try_existing(context: &Context<'_>, seen: &Observed) -> Option<HelperTrials> {

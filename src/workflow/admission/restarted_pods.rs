@@ -31,8 +31,8 @@ use crate::plan::quota_room::pod_usage;
 use crate::plan::scheduling::demands_no_more;
 use crate::plan::step::Step;
 use crate::ui::PromptError;
-use crate::workflow::next_pods;
-use crate::workflow::next_pods::NextPod;
+use crate::workflow::admission::next_pods;
+use crate::workflow::admission::next_pods::NextPod;
 
 /// The pod templates that a change gives to the servers.
 pub(crate) type Templates = BTreeMap<ServerId, Box<PodTemplateSpec>>;
