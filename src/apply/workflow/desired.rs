@@ -5,7 +5,6 @@ use ring::digest::digest;
 
 use crate::apply::flags::ensemble_file::EnsembleFile;
 use crate::apply::flags::ensemble_file::Spec;
-use crate::cluster::change::disk_move::class_of;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::fit_cpu_request;
 use crate::engine::cluster_defaults::with_cluster_defaults;
@@ -29,7 +28,6 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::external_service::Stated;
 use crate::flags::security::protect;
-use crate::manifest;
 
 /// Returns the state that the file declares, and `record` with the file's hash and defaults. For a
 /// file that has been applied, it sends no request.
@@ -188,11 +186,9 @@ async fn default_class(
     present: &str,
 ) -> Result<String, Error> {
     let keep = format!("to keep the disks, set `storageClass: {present}` in the file");
-    let mut claim = manifest::trials::claim(draft).unwrap_or_default();
-    claim.metadata.name = Some(format!("{}-default", draft.name.disk_trial()));
-    let admitted = context.cluster.as_admitted(&claim).await;
-    let admitted = admitted.map_err(|fault| Error::from(fault).hint(keep.clone()))?;
-    class_of(&admitted).map(str::to_owned).ok_or_else(|| {
+    let class = context.cluster.default_storage_class(draft).await;
+    let class = class.map_err(|fault| Error::from(fault).hint(keep.clone()))?;
+    class.ok_or_else(|| {
         let text = format!(
             "the file of ensemble {} names no StorageClass, and the cluster has no default",
             draft.name

@@ -1,8 +1,7 @@
-//! Checks by dry run whether the API server would admit a server's pod and claim. A StatefulSet is
-//! accepted even if its pods never will be, because quotas, limits and the Pod Security Standard
-//! apply only to the pods.
+//! Checks by dry run whether the API server would admit an object. Quotas, limits and the Pod Security
+//! Standard apply to pods and claims, and not to the StatefulSet that creates them.
 
-use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use kube::ResourceExt as _;
 use kube::api::ListParams;
@@ -13,22 +12,96 @@ use kube::api::PostParams;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
+use crate::cluster::fault::admission::Rejection;
 use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
-use crate::manifest::predicted_pod_and_claim;
 use crate::manifest::services;
+use crate::manifest::trials;
 
-impl Cluster {
-    /// Creates the StatefulSet's pod in a dry run.
-    pub(crate) async fn admit_pod(&self, set: &StatefulSet) -> Result<(), Fault> {
-        self.admit(predicted_pod_and_claim::pod(set)).await
+/// What the API server says to the creation of an object.
+pub(crate) enum Admission<K> {
+    /// The object with the changes that admission makes. They are unknown if its name is taken,
+    /// which is checked last.
+    Admitted(Option<Box<K>>),
+    /// The object meets all rules, but a quota is used up.
+    NoRoom(Fault),
+    Rejected(Fault),
+    Unknown(Fault),
+}
+
+impl<K> Admission<K> {
+    pub(crate) fn into_result(self) -> Result<Option<Box<K>>, Fault> {
+        match self {
+            Self::Admitted(object) => Ok(object),
+            Self::NoRoom(fault) | Self::Rejected(fault) | Self::Unknown(fault) => Err(fault),
+        }
     }
 
-    /// Creates the StatefulSet's claim in a dry run.
-    pub(crate) async fn admit_disk(&self, set: &StatefulSet) -> Result<(), Fault> {
-        self.admit(predicted_pod_and_claim::disk(set)).await
+    pub(crate) fn into_admitted(self) -> Option<Box<K>> {
+        self.into_result().ok().flatten()
+    }
+}
+
+impl Cluster {
+    /// Creates an object in a dry run.
+    pub(crate) async fn admission<K: Object>(&self, object: &K) -> Admission<K> {
+        let dry = PostParams {
+            dry_run: true,
+            ..PostParams::default()
+        };
+        let created = Box::pin(self.api::<K>().create(&dry, object)).await;
+        match created.map_err(Fault::from) {
+            Ok(admitted) => Admission::Admitted(Some(Box::new(admitted))),
+            Err(fault) if fault.is_already_exists() => Admission::Admitted(None),
+            Err(fault) if fault.is_quota_exceeded() => Admission::NoRoom(fault),
+            Err(fault) if fault.is_rejection() => Admission::Rejected(fault),
+            Err(fault) => Admission::Unknown(fault),
+        }
+    }
+
+    /// Like `admission`, for a pod that a controller will create. A webhook, policy or proxy may
+    /// object to the user and not to the pod, so its rejection counts only if it lets `usual` pass.
+    pub(crate) async fn admission_by_controller(&self, pod: &Pod, usual: &Pod) -> Admission<Pod> {
+        match self.admission(pod).await {
+            Admission::Rejected(fault)
+                if !fault.rejection().is_some_and(Rejection::is_built_in)
+                    && (pod == usual || !self.passes_policies(usual).await) =>
+            {
+                Admission::Unknown(fault)
+            }
+            admission => admission,
+        }
+    }
+
+    /// Quotas are checked after the policies.
+    async fn passes_policies(&self, pod: &Pod) -> bool {
+        match self.admission(pod).await {
+            Admission::Admitted(_) | Admission::NoRoom(_) => true,
+            Admission::Rejected(fault) | Admission::Unknown(fault) => {
+                fault.rejection() == Some(Rejection::UnspecifiedResources)
+            }
+        }
+    }
+
+    /// Fails unless the object, if there is one, would be admitted.
+    pub(crate) async fn admit<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {
+        match object {
+            Some(object) => self.admission(&object).await.into_result().map(drop),
+            None => Ok(()),
+        }
+    }
+
+    /// Returns the StorageClass that admission gives to a new claim of an ensemble that names none.
+    pub(crate) async fn default_storage_class(
+        &self,
+        ensemble: &Ensemble,
+    ) -> Result<Option<String>, Fault> {
+        let mut claim = trials::claim(ensemble).unwrap_or_default();
+        claim.metadata.name = Some(format!("{}-default", ensemble.name.disk_trial()));
+        let admitted = self.admission(&claim).await.into_result()?;
+        Ok(admitted.and_then(|it| it.spec?.storage_class_name))
     }
 
     /// Makes the requests with which `create` reads and applies a policy, the latter as a dry run.
@@ -53,22 +126,6 @@ impl Cluster {
                 .await?;
         }
         Ok(())
-    }
-
-    pub(crate) async fn admit<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {
-        if let Some(object) = object {
-            self.as_admitted(&object).await?;
-        }
-        Ok(())
-    }
-
-    /// Creates an object in a dry run, and returns it with the changes that admission makes.
-    pub(crate) async fn as_admitted<K: Object>(&self, object: &K) -> Result<K, Fault> {
-        let dry = PostParams {
-            dry_run: true,
-            ..PostParams::default()
-        };
-        Ok(self.api::<K>().create(&dry, object).await?)
     }
 
     /// Lists the ensemble's objects of one kind by their instance label.

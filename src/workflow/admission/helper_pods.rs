@@ -3,7 +3,7 @@
 use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::core::v1::Pod;
 
-use crate::cluster::Fault;
+use crate::cluster::change::admission_dry_run::Admission;
 use crate::cluster::fault::admission::Rejection;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -23,7 +23,6 @@ use crate::plan::quota_room::Usage;
 use crate::plan::quota_room::limits;
 use crate::plan::quota_room::pod_usage;
 use crate::plan::quota_room::shortfall_of_new;
-use crate::workflow::admission::restarted_pods::passes_policies;
 use crate::workflow::admission::restarted_pods::trial_pod;
 use crate::workflow::admission::restarted_pods::unknown;
 
@@ -56,7 +55,7 @@ pub(crate) async fn try_both(
     let sample = sample_cron_job(ensemble, &context.cluster.namespace);
     let restore = async {
         match swap_pod(ensemble, "").filter(|_| !ensemble.is_ephemeral()) {
-            Some(pod) => result(context.cluster.as_admitted(&pod).await.err()),
+            Some(pod) => trial(context.cluster.admission(&pod).await),
             None => PodTrial::Admitted,
         }
     };
@@ -116,42 +115,33 @@ async fn try_backup(context: &Context<'_>, ensemble: &Ensemble, job: &CronJob) -
     let server: Pod =
         trial_pod(manifest::build(ensemble).stateful_sets.first(), None).unwrap_or_default();
     let mut pod = job_pod(job).unwrap_or_default();
-    let mut fault = context.cluster.as_admitted(&pod).await.err();
+    let lacks_account = |admission: &Admission<Pod>| match admission {
+        Admission::Rejected(fault) => {
+            job.metadata.uid.is_none() && fault.rejection() == Some(Rejection::MissingAccount)
+        }
+        _ => false,
+    };
+    let mut admission = context.cluster.admission_by_controller(&pod, &server).await;
     // A schedule that is not yet stored has no account, so that of the servers stands in.
-    let lacks_account =
-        |rejection| job.metadata.uid.is_none() && rejection == Some(Rejection::MissingAccount);
-    if lacks_account(fault.as_ref().and_then(Fault::rejection)) {
-        pod.spec.get_or_insert_default().service_account_name = server
+    if lacks_account(&admission) {
+        let account = server
             .spec
             .as_ref()
             .and_then(|it| it.service_account_name.clone());
-        fault = context.cluster.as_admitted(&pod).await.err();
+        pod.spec.get_or_insert_default().service_account_name = account;
+        admission = context.cluster.admission_by_controller(&pod, &server).await;
     }
-    let rejection = fault.as_ref().and_then(Fault::rejection);
-    match result(fault) {
-        PodTrial::Rejected(why) if lacks_account(rejection) => PodTrial::Unknown(why),
-        // A policy may object to the user, and accept the same pod from the Job controller.
-        PodTrial::Rejected(why)
-            if !rejection.is_some_and(Rejection::is_built_in)
-                && !passes_policies(context, &server).await =>
-        {
-            PodTrial::Unknown(why)
-        }
-        trial => trial,
+    match (lacks_account(&admission), trial(admission)) {
+        (true, PodTrial::Rejected(why)) => PodTrial::Unknown(why),
+        (_, trial) => trial,
     }
 }
 
-fn result(fault: Option<Fault>) -> PodTrial {
-    // The name is checked after admission.
-    let Some(fault) = fault.filter(|it| !it.is_already_exists()) else {
-        return PodTrial::Admitted;
-    };
-    let why = fault.reason();
-    if fault.is_quota_exceeded() {
-        PodTrial::NoRoom(why)
-    } else if fault.is_rejection() {
-        PodTrial::Rejected(why)
-    } else {
-        unknown(&fault)
+fn trial(admission: Admission<Pod>) -> PodTrial {
+    match admission {
+        Admission::Admitted(_) => PodTrial::Admitted,
+        Admission::NoRoom(fault) => PodTrial::NoRoom(fault.reason()),
+        Admission::Rejected(fault) => PodTrial::Rejected(fault.reason()),
+        Admission::Unknown(fault) => unknown(&fault),
     }
 }

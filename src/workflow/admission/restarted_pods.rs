@@ -8,6 +8,7 @@ use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 
 use crate::cluster::Fault;
+use crate::cluster::change::admission_dry_run::Admission;
 use crate::cluster::fault::admission::Rejection;
 use crate::engine::Context;
 use crate::engine::pod_references::skipped;
@@ -129,7 +130,10 @@ pub(crate) async fn try_restart(context: &Context<'_>, seen: &Observed) -> Optio
 
 pub(super) fn unknown(fault: &Fault) -> PodTrial {
     PodTrial::Unknown(match fault {
-        Fault::Forbidden(denied) => format!("no pod could be tried ({})", denied.right),
+        Fault::Forbidden(denied) if denied.right.is_named() => {
+            format!("no pod could be tried ({})", denied.right)
+        }
+        other if other.is_rejection() => other.reason(),
         other => other.to_string(),
     })
 }
@@ -273,29 +277,27 @@ async fn find_objection(
         return Ok(None);
     };
     let (id, present, next) = (first.id, &first.unchanged, &first.pod);
-    let fault = match context.cluster.as_admitted(next).await {
-        Ok(admitted) => {
-            return match check_heap(change, id, &admitted) {
+    let fault = match context.cluster.admission_by_controller(next, present).await {
+        Admission::Admitted(admitted) => {
+            let admitted = admitted.as_deref().unwrap_or(next);
+            return match check_heap(change, id, admitted) {
                 None if change.templates.contains_key(&id) => {
-                    check_quotas(context, change, pod_usage(&admitted), &[]).await
+                    check_quotas(context, change, pod_usage(admitted), &[]).await
                 }
                 objection => Ok(objection),
             };
         }
-        Err(fault) => fault,
+        Admission::NoRoom(fault) => {
+            let Some((requested, limits)) = fault.server_message().and_then(parse_rejection) else {
+                return Err(fault);
+            };
+            let mut usage = pod_usage(next);
+            usage.extend(requested);
+            return check_quotas(context, change, usage, &limits).await;
+        }
+        Admission::Unknown(fault) => return Err(fault),
+        Admission::Rejected(fault) => fault,
     };
-    if let Some((requested, limits)) = fault.server_message().and_then(parse_rejection) {
-        let mut usage = pod_usage(next);
-        usage.extend(requested);
-        return check_quotas(context, change, usage, &limits).await;
-    }
-    // A webhook, policy or proxy may object to the user, and accept the same pod from the controller.
-    let is_rejected = fault.is_rejection()
-        && (fault.rejection().is_some_and(Rejection::is_built_in)
-            || next != present && passes_policies(context, present).await);
-    if !is_rejected {
-        return Err(fault);
-    }
     let reason = fault.reason();
     Ok(Some(Objection {
         why: format!("Kubernetes would reject the new pod of server {id}: {reason}"),
@@ -307,14 +309,6 @@ async fn find_objection(
                 .to_owned()
         },
     }))
-}
-
-/// Returns whether the pod is admitted or fails only on a quota, which is checked last.
-pub(super) async fn passes_policies(context: &Context<'_>, pod: &Pod) -> bool {
-    let fault = context.cluster.as_admitted(pod).await.err();
-    fault.is_none_or(|it| {
-        it.is_quota_exceeded() || it.rejection() == Some(Rejection::UnspecifiedResources)
-    })
 }
 
 /// Returns the servers in the order in which they first get a new pod.

@@ -9,6 +9,7 @@ use crate::ensemble::intent::Storage;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::manifest::predicted_pod_and_claim;
 use crate::plan::scheduling;
 use crate::workflow::admission::new_servers;
 
@@ -22,9 +23,23 @@ pub(crate) async fn check_admission(context: &Context<'_>, found: &Preflight) ->
     let Some(set) = found.objects.stateful_sets.first() else {
         return Ok(());
     };
-    warn_if_forbidden(context, "pods", context.cluster.admit_pod(set).await)?;
+    warn_if_forbidden(
+        context,
+        "pods",
+        context
+            .cluster
+            .admit(predicted_pod_and_claim::pod(set))
+            .await,
+    )?;
     if found.existing.claims.is_empty() {
-        warn_if_forbidden(context, "disks", context.cluster.admit_disk(set).await)?;
+        warn_if_forbidden(
+            context,
+            "disks",
+            context
+                .cluster
+                .admit(predicted_pod_and_claim::disk(set))
+                .await,
+        )?;
     }
     check_quotas(context, found).await?;
     if found.existing.claims.is_empty() {
@@ -89,7 +104,6 @@ fn warn_if_forbidden(
             ));
             Ok(())
         }
-        Err(fault) if !fault.is_already_exists() => Err(fault.into()),
-        _ => Ok(()),
+        admitted => Ok(admitted?),
     }
 }

@@ -28,6 +28,7 @@ use crate::flags::create::EnsembleFlags;
 use crate::health::checks::backups::REFUSED_HELPER;
 use crate::health::rule::Rule;
 use crate::manifest;
+use crate::manifest::predicted_pod_and_claim;
 use crate::plan::create::start_resume_or_refuse::effective_ensemble;
 use crate::plan::scheduling;
 use crate::rights::first_resource_name;
@@ -177,10 +178,18 @@ impl PreflightChecks<'_> {
             return vec![skipped("pod", pod, why), skipped("disk", disk, why)];
         }
         let cluster = self.context.cluster;
-        let pod = check_result("pod", pod, cluster.admit_pod(set).await);
+        let pod = check_result(
+            "pod",
+            pod,
+            cluster.admit(predicted_pod_and_claim::pod(set)).await,
+        );
         let disk = match self.has_no_new_disks() {
             Some(why) => skipped("disk", disk, why),
-            None => check_result("disk", disk, cluster.admit_disk(set).await),
+            None => check_result(
+                "disk",
+                disk,
+                cluster.admit(predicted_pod_and_claim::disk(set)).await,
+            ),
         };
         if let Some(found) = self.found
             && let Err(error) = check_quotas(self.context, found).await
@@ -341,10 +350,7 @@ fn check_result(id: &'static str, fine: &str, answer: Result<(), Fault>) -> Chec
         Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
             unknown(format!("this right is missing: {}", denied.right))
         }
-        // "Already exists" means that an earlier object is still being deleted.
-        Err(fault) if fault.is_transient() || fault.is_already_exists() => {
-            unknown(fault.to_string())
-        }
+        Err(fault) if fault.is_transient() => unknown(fault.to_string()),
         Err(fault) => critical_result(id, fault.into()),
     }
 }

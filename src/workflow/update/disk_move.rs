@@ -28,7 +28,6 @@ use crate::ensemble::suggestion::command;
 use crate::ensemble::suggestion::scale_command;
 use crate::error::Error;
 use crate::health::checks::disk_forecast::smallest_disk;
-use crate::manifest;
 use crate::plan::quota_room::claim_usage;
 use crate::plan::rolling::move_disks::OldDisks;
 use crate::plan::step::Step;
@@ -89,12 +88,10 @@ pub(super) async fn with_named_class(
             class: class @ None,
             size,
         } = &mut named.storage
-        && let Some(mut claim) = manifest::trials::claim(desired)
     {
         require_permissions(context, desired, &[DISK_MOVE_NEEDS], role()).await?;
-        claim.metadata.name = Some(format!("{}-default", desired.name.disk_trial()));
-        let admitted = context.cluster.as_admitted(&claim).await?;
-        let default = class_of(&admitted).ok_or_else(|| {
+        let default = context.cluster.default_storage_class(desired).await?;
+        let default = default.ok_or_else(|| {
             refusal(&desired.name, "the cluster has no default StorageClass")
                 .hint(format!("name a class with {STORAGE_CLASS}"))
         })?;
@@ -103,7 +100,7 @@ pub(super) async fn with_named_class(
             .change
             .as_ref()
             .is_some_and(|it| it.aim.verb == Operation::Undo && it.aim.replaces_disks());
-        if default == present && !is_going_back {
+        if default == *present && !is_going_back {
             let name = &desired.name;
             let why = format!(
                 "the previous settings name no class, and the default is now {present}, the class to leave"
@@ -119,7 +116,7 @@ pub(super) async fn with_named_class(
             );
             return Err(refusal(name, &why).hint(hint));
         }
-        *class = Some(default.to_owned());
+        *class = Some(default);
     }
     Ok(named)
 }

@@ -70,10 +70,9 @@ pub(super) async fn prepare(
     ) else {
         return Ok(None);
     };
-    let admitted = match cluster.as_admitted(&claim).await {
-        Err(fault) if fault.is_already_exists() => claim.clone(),
-        admitted => admitted.map_err(|fault| rejection(context, name, fault))?,
-    };
+    let admitted = cluster.admission(&claim).await.into_result();
+    let admitted = admitted.map_err(|fault| rejection(context, name, fault))?;
+    let admitted = admitted.map_or_else(|| claim.clone(), |it| *it);
     if let Some(it) = storage_differences(&admitted, &desired.storage).first() {
         let why = format!("admission sets {} of a new claim to {}", it.field, it.have);
         return Err(refusal(name, &why).hint("ask for that value, or have the policy changed"));
@@ -101,21 +100,18 @@ pub(super) async fn prepare(
     }
     // A LimitRange may demand more than the small pod has.
     let small = trials::shrunk(pod.clone());
-    if cluster.as_admitted(&small).await.is_ok() {
-        return Ok(Some(Trial {
-            claim,
-            pod: small,
-            is_class_unknown,
-        }));
-    }
-    match cluster.as_admitted(&pod).await {
-        Err(fault) if !fault.is_already_exists() => Err(rejection(context, name, fault)),
-        _ => Ok(Some(Trial {
-            claim,
-            pod,
-            is_class_unknown,
-        })),
-    }
+    let pod = if cluster.admit(Some(small.clone())).await.is_ok() {
+        small
+    } else {
+        let admitted = cluster.admit(Some(pod.clone())).await;
+        admitted.map_err(|fault| rejection(context, name, fault))?;
+        pod
+    };
+    Ok(Some(Trial {
+        claim,
+        pod,
+        is_class_unknown,
+    }))
 }
 
 /// Returns whether the class is known to have no provisioner. Fails unless it then has enough volumes.

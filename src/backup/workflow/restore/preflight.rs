@@ -159,7 +159,7 @@ pub(super) async fn check_can_start(
             ))
         }
         // Stopping the servers frees their share of the quota.
-        Err(fault) if fault.is_already_exists() || fault.is_quota_exceeded() => Ok(()),
+        Err(fault) if fault.is_quota_exceeded() => Ok(()),
         admitted => Ok(admitted?),
     }
 }
@@ -327,14 +327,8 @@ pub(super) async fn check_can_fill(
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
     require_permissions(context, ensemble, &[RESTORE_NEEDS], "restore").await?;
-    match context
-        .cluster
-        .admit(restore_pods_and_claims::swap_pod(ensemble, ""))
-        .await
-    {
-        Err(fault) if !fault.is_already_exists() => Err(fault.into()),
-        _ => Ok(()),
-    }
+    let pod = restore_pods_and_claims::swap_pod(ensemble, "");
+    Ok(context.cluster.admit(pod).await?)
 }
 
 pub(super) fn check_typed_name(name: &EnsembleName, typed: &str) -> Result<(), Error> {
