@@ -8,6 +8,7 @@ pub(crate) mod parser;
 pub(crate) mod pods;
 pub(crate) mod quantity;
 pub(crate) mod servers;
+pub(crate) mod table;
 pub(crate) mod values;
 
 use std::collections::BTreeMap;
@@ -29,12 +30,7 @@ use crate::ensemble::settings::definition::Effect;
 use crate::ensemble::settings::definition::Kind;
 use crate::ensemble::settings::definition::Setting;
 
-/// Returns the settings in the order of an exported file.
-pub(crate) fn all() -> impl Iterator<Item = &'static Setting> {
-    [servers::SETTINGS, access::SETTINGS, pods::SETTINGS]
-        .into_iter()
-        .flatten()
-}
+pub(crate) use crate::ensemble::settings::table::all;
 
 /// Returns the fields in their canonical form, which is hashed: in order, and without empty ones.
 pub(crate) fn fields(mut value_of: impl FnMut(&Setting) -> Value) -> Map<String, Value> {
@@ -63,7 +59,8 @@ pub(crate) fn weakenings(current: &Ensemble, desired: &Ensemble) -> BTreeMap<Str
         let field = setting.name.field();
         if setting.name == access::ALLOW_FROM && !desired.allow_from.is_empty() {
             all.extend(
-                access::added_sources(current, desired).map(|it| (format!("{field}/{it}"), text)),
+                table::access::added_sources(current, desired)
+                    .map(|it| (format!("{field}/{it}"), text)),
             );
         } else {
             all.insert(field, text);

@@ -22,7 +22,7 @@ use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::HEAP;
 use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::ensemble::settings::servers::MEMORY;
-use crate::ensemble::settings::servers::set_storage_class;
+use crate::ensemble::settings::table::servers::set_storage_class;
 use crate::ensemble::settings::values::removed_key;
 use crate::error::Error;
 use crate::error::Kind;
