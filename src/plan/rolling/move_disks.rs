@@ -62,7 +62,7 @@ pub(crate) fn next(pass: &Pass, old: &OldDisks, seen: &Observed, run: &Run) -> N
         }
         // A new claim is right only if its StatefulSet has the new claim template.
         Next::Wait(_) | Next::Do(Step::Restart { .. }) | Next::Refuse(Refusal::Stuck(_)) => {
-            let updated = &unmoved - &pass.canaries.pending(run);
+            let updated = &unmoved - &pass.pending(seen, run);
             replace_unusable_disk(&rollout, &updated, run).unwrap_or(update_step)
         }
         Next::Done => replace_unusable_disk(&rollout, &unmoved, run)

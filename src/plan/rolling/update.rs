@@ -50,7 +50,9 @@ pub(crate) struct Changes {
 #[derive(Clone, Debug)]
 pub(crate) struct Pass {
     pub(crate) changes: Changes,
-    pub(super) canaries: CanaryPlan,
+    canaries: CanaryPlan,
+    /// The servers whose templates were not recorded as applied when the pass began.
+    pending_at_start: BTreeSet<ServerId>,
 }
 
 impl Pass {
@@ -78,13 +80,34 @@ impl Pass {
         };
         let goes_back = desired.is_some_and(|it| seen.is_way_back(it));
         let canaries = CanaryPlan::choose(seen, &candidates, was_down, goes_back);
-        Self { changes, canaries }
+        let pending_at_start = stored_pending(&changes, seen)
+            .unwrap_or(&changes.templates)
+            .clone();
+        Self {
+            changes,
+            canaries,
+            pending_at_start,
+        }
     }
 
     /// Shortens the trial of the first server, and ignores its drop-outs.
     pub(crate) fn forced(mut self, is_forced: bool) -> Self {
         self.canaries.is_forced = is_forced;
         self
+    }
+
+    /// Adds the templates that a concurrent run of this update has applied since the pass began.
+    fn with_shared_steps(&self, seen: &Observed, run: &Run) -> Run {
+        let mut run = run.clone();
+        if let Some(pending) = stored_pending(&self.changes, seen) {
+            run.new_templates.extend(&self.pending_at_start - pending);
+        }
+        run
+    }
+
+    /// Returns the servers whose StatefulSets have yet to get the new template.
+    pub(super) fn pending(&self, seen: &Observed, run: &Run) -> BTreeSet<ServerId> {
+        self.canaries.pending(&self.with_shared_steps(seen, run))
     }
 
     /// Returns `None` until the pass has stored its settings, and has anything to record about them.
@@ -96,14 +119,23 @@ impl Pass {
             ..
         } = &self.changes;
         let is_known = run.applied || objects.is_empty() || !templates.is_empty();
-        (is_known && desired.as_deref() == seen.ensemble())
-            .then(|| self.canaries.progress(seen, run))
+        (is_known && desired.as_deref() == seen.ensemble()).then(|| {
+            self.canaries
+                .progress(seen, &self.with_shared_steps(seen, run))
+        })
     }
 
     /// Decides the next step.
     pub(crate) fn next(&self, seen: &Observed, run: &Run) -> Next {
-        decide(&self.changes, &self.canaries, seen, run)
+        let run = self.with_shared_steps(seen, run);
+        decide(&self.changes, &self.canaries, seen, &run)
     }
+}
+
+/// Returns the servers that still need their templates, if the stored progress is of this update.
+fn stored_pending<'a>(changes: &Changes, seen: &'a Observed) -> Option<&'a BTreeSet<ServerId>> {
+    let is_own = changes.desired.as_deref() == seen.ensemble();
+    Some(&seen.update_progress().filter(|_| is_own)?.pending)
 }
 
 /// Decides the next step of an update that changes all pod templates at once.

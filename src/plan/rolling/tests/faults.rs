@@ -1,7 +1,9 @@
 //! Injects faults at every point of a plan: crashes, leader changes, leader loss, slow controllers
 //! and slow pod termination.
 
+use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::rolling::tests::driver::run_to_goal;
@@ -113,7 +115,7 @@ fn an_apply_that_fails_halfway_is_finished_although_a_revision_was_late() {
             .filter(|it| matches!(it, Step::Apply { .. }));
         assert_eq!(applies.count(), 2, "{preview:#?}");
         update.until(&mut world, |it| matches!(it, Step::Restart { .. }));
-        let pending = update.state.pass.canaries.pending(&update.run);
+        let pending = update.state.pass.pending(&world.seen, &update.run);
         assert_eq!(pending, [id(2), id(3)].into());
         while matches!(update.decide(&world), Next::Wait(_)) && world.clock < 100 {
             world.tick();
@@ -135,6 +137,52 @@ fn a_resumed_update_finishes_although_one_withheld_revision_is_unknown() {
     world.servers.get_mut(&id(2)).unwrap().late = 50;
     world.observe();
     TestDriver::new(request, &world).run_to_goal(&mut world);
+}
+
+/// Returns a run that has restarted its canary, while servers 2 and 3 keep their templates.
+fn update_with_a_serving_canary(world: &mut World) -> TestDriver<World> {
+    let mut update = TestDriver::new(update_to(NEWER, world), world);
+    update.until(world, |it| matches!(it, Step::Restart { .. }));
+    while matches!(update.decide(world), Next::Wait(_)) && world.clock < 100 {
+        world.tick();
+    }
+    update
+}
+
+fn store_pending(seen: &mut Observed, servers: &[u8]) {
+    seen.update_progress = Some(UpdateProgress {
+        pending: servers.iter().copied().map(id).collect(),
+        ..UpdateProgress::default()
+    });
+}
+
+#[test]
+fn a_run_neither_repeats_nor_retracts_what_another_run_of_the_update_has_applied() {
+    let mut world = World::new(goal(3, 0), id(2));
+    let update = update_with_a_serving_canary(&mut world);
+    let (pass, run) = (&update.state.pass, &update.run);
+    let applies = |seen: &Observed| matches!(pass.next(seen, run), Next::Do(Step::Apply { .. }));
+    store_pending(&mut world.seen, &[2, 3]);
+    assert!(applies(&world.seen));
+    store_pending(&mut world.seen, &[]);
+    assert!(!applies(&world.seen));
+    assert!(pass.progress(&world.seen, run).unwrap().pending.is_empty());
+}
+
+#[test]
+fn a_record_from_before_the_pass_does_not_count_as_its_progress() {
+    let mut world = World::new(goal(3, 0), id(2));
+    let mut before = world.seen.clone();
+    let first = update_with_a_serving_canary(&mut world);
+    let nothing_done = Run::default();
+    // The record of an earlier update.
+    store_pending(&mut before, &[]);
+    assert_eq!(first.state.pass.pending(&before, &nothing_done).len(), 3);
+    // Two templates were reverted after this update had applied them.
+    store_pending(&mut world.seen, &[]);
+    let resumed = TestDriver::new(first.goal.clone(), &world);
+    let pending = resumed.state.pass.pending(&world.seen, &nothing_done);
+    assert_eq!(pending, [id(2), id(3)].into());
 }
 
 #[test]
