@@ -22,9 +22,10 @@ use crate::manifest::trials;
 
 /// What the API server says to the creation of an object.
 pub(crate) enum Admission<K> {
-    /// The object with the changes that admission makes. They are unknown if its name is taken,
-    /// which is checked last.
-    Admitted(Option<Box<K>>),
+    /// The object, with the changes that admission makes.
+    Admitted(Box<K>),
+    /// The object was admitted, but another one has its name.
+    NameTaken(Fault),
     /// The object meets all rules, but a quota is used up.
     NoRoom(Fault),
     Rejected(Fault),
@@ -32,15 +33,14 @@ pub(crate) enum Admission<K> {
 }
 
 impl<K> Admission<K> {
-    pub(crate) fn into_result(self) -> Result<Option<Box<K>>, Fault> {
+    pub(crate) fn into_result(self) -> Result<Box<K>, Fault> {
         match self {
             Self::Admitted(object) => Ok(object),
-            Self::NoRoom(fault) | Self::Rejected(fault) | Self::Unknown(fault) => Err(fault),
+            Self::NameTaken(fault)
+            | Self::NoRoom(fault)
+            | Self::Rejected(fault)
+            | Self::Unknown(fault) => Err(fault),
         }
-    }
-
-    pub(crate) fn into_admitted(self) -> Option<Box<K>> {
-        self.into_result().ok().flatten()
     }
 }
 
@@ -53,8 +53,12 @@ impl Cluster {
         };
         let created = Box::pin(self.api::<K>().create(&dry, object)).await;
         match created.map_err(Fault::from) {
-            Ok(admitted) => Admission::Admitted(Some(Box::new(admitted))),
-            Err(fault) if fault.is_already_exists() => Admission::Admitted(None),
+            Ok(admitted) => Admission::Admitted(Box::new(admitted)),
+            Err(fault) if fault.is_already_exists() => Admission::NameTaken(fault),
+            // A policy can say anything, also that a quota is exceeded.
+            Err(fault) if fault.rejection() == Some(Rejection::Policy) && fault.is_rejection() => {
+                Admission::Rejected(fault)
+            }
             Err(fault) if fault.is_quota_exceeded() => Admission::NoRoom(fault),
             Err(fault) if fault.is_rejection() => Admission::Rejected(fault),
             Err(fault) => Admission::Unknown(fault),
@@ -62,7 +66,8 @@ impl Cluster {
     }
 
     /// Like `admission`, for a pod that a controller will create. A webhook, policy or proxy may
-    /// object to the user and not to the pod, so its rejection counts only if it lets `usual` pass.
+    /// object to the user and not to the pod, so its rejection counts only if it admits `usual`, a pod
+    /// that is known to be acceptable.
     pub(crate) async fn admission_by_controller(&self, pod: &Pod, usual: &Pod) -> Admission<Pod> {
         match self.admission(pod).await {
             Admission::Rejected(fault)
@@ -78,7 +83,7 @@ impl Cluster {
     /// Quotas are checked after the policies.
     async fn passes_policies(&self, pod: &Pod) -> bool {
         match self.admission(pod).await {
-            Admission::Admitted(_) | Admission::NoRoom(_) => true,
+            Admission::Admitted(_) | Admission::NameTaken(_) | Admission::NoRoom(_) => true,
             Admission::Rejected(fault) | Admission::Unknown(fault) => {
                 fault.rejection() == Some(Rejection::UnspecifiedResources)
             }
@@ -87,9 +92,12 @@ impl Cluster {
 
     /// Fails unless the object, if there is one, would be admitted.
     pub(crate) async fn admit<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {
-        match object {
-            Some(object) => self.admission(&object).await.into_result().map(drop),
-            None => Ok(()),
+        let Some(object) = object else {
+            return Ok(());
+        };
+        match self.admission(&object).await {
+            Admission::NameTaken(_) => Ok(()),
+            admission => admission.into_result().map(drop),
         }
     }
 
@@ -101,7 +109,7 @@ impl Cluster {
         let mut claim = trials::claim(ensemble).unwrap_or_default();
         claim.metadata.name = Some(format!("{}-default", ensemble.name.disk_trial()));
         let admitted = self.admission(&claim).await.into_result()?;
-        Ok(admitted.and_then(|it| it.spec?.storage_class_name))
+        Ok(admitted.spec.and_then(|it| it.storage_class_name))
     }
 
     /// Makes the requests with which `create` reads and applies a policy, the latter as a dry run.

@@ -139,7 +139,7 @@ async fn try_backup(context: &Context<'_>, ensemble: &Ensemble, job: &CronJob) -
 
 fn trial(admission: Admission<Pod>) -> PodTrial {
     match admission {
-        Admission::Admitted(_) => PodTrial::Admitted,
+        Admission::Admitted(_) | Admission::NameTaken(_) => PodTrial::Admitted,
         Admission::NoRoom(fault) => PodTrial::NoRoom(fault.reason()),
         Admission::Rejected(fault) => PodTrial::Rejected(fault.reason()),
         Admission::Unknown(fault) => unknown(&fault),

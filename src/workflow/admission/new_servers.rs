@@ -99,13 +99,12 @@ async fn missing_objects(
 /// Returns a pod's usage with the sidecars and defaults that admission adds, and a quota's rejection of it.
 async fn admitted_usage(context: &Context<'_>, pod: &Pod) -> (Usage, Option<String>) {
     let fault = match context.cluster.admission(pod).await.into_result() {
-        Ok(Some(mut admitted)) => {
+        Ok(mut admitted) => {
             // Its class is final, even in a cluster that assigns no priorities.
             let spec = admitted.spec.get_or_insert_default();
             spec.priority.get_or_insert(0);
             return (quota_room::pod_usage(&admitted), None);
         }
-        Ok(None) => return (quota_room::pod_usage(pod), None),
         Err(fault) => fault,
     };
     let why = reason(&fault, "no pod could be tried (create pods)");

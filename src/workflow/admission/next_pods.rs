@@ -66,8 +66,8 @@ pub(crate) async fn require_consistent(
     let Some(name) = root_container(pod) else {
         return Ok(());
     };
-    let admitted = context.cluster.admission(pod).await.into_admitted();
-    if admitted.is_some_and(|it| root_container(&it).is_none()) {
+    let admitted = context.cluster.admission(pod).await.into_result();
+    if admitted.is_ok_and(|it| root_container(&it).is_none()) {
         return Ok(());
     }
     let why = format!("container {name} has runAsUser: 0, which runAsNonRoot: true forbids");
@@ -122,7 +122,7 @@ pub(super) async fn find_unschedulable(
             (nodes, is_complete) = (cluster.all_nodes().await?, true);
         }
         // Admission may add tolerations or lower the requests.
-        let admitted = cluster.admission(&next.pod).await.into_admitted();
+        let admitted = cluster.admission(&next.pod).await.into_result();
         if let Some(why) = judge(admitted.as_deref().unwrap_or(&next.pod), &nodes) {
             return Ok(Some(format!(
                 "the new pod of server {} fits no present node, so the server would stay down until \

@@ -279,10 +279,9 @@ async fn find_objection(
     let (id, present, next) = (first.id, &first.unchanged, &first.pod);
     let fault = match context.cluster.admission_by_controller(next, present).await {
         Admission::Admitted(admitted) => {
-            let admitted = admitted.as_deref().unwrap_or(next);
-            return match check_heap(change, id, admitted) {
+            return match check_heap(change, id, &admitted) {
                 None if change.templates.contains_key(&id) => {
-                    check_quotas(context, change, pod_usage(admitted), &[]).await
+                    check_quotas(context, change, pod_usage(&admitted), &[]).await
                 }
                 objection => Ok(objection),
             };
@@ -295,7 +294,7 @@ async fn find_objection(
             usage.extend(requested);
             return check_quotas(context, change, usage, &limits).await;
         }
-        Admission::Unknown(fault) => return Err(fault),
+        Admission::NameTaken(fault) | Admission::Unknown(fault) => return Err(fault),
         Admission::Rejected(fault) => fault,
     };
     let reason = fault.reason();

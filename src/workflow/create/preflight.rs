@@ -8,6 +8,7 @@ use futures::join;
 use futures::stream;
 
 use crate::cluster::Fault;
+use crate::cluster::Object;
 use crate::cluster::observe::preflight::Preflight;
 use crate::cluster::observe::preflight::network_policies::BlockingPolicies;
 use crate::engine::Context;
@@ -177,18 +178,17 @@ impl PreflightChecks<'_> {
             let why = "the ensemble exists";
             return vec![skipped("pod", pod, why), skipped("disk", disk, why)];
         }
-        let cluster = self.context.cluster;
         let pod = check_result(
             "pod",
             pod,
-            cluster.admit(predicted_pod_and_claim::pod(set)).await,
+            self.dry_run(predicted_pod_and_claim::pod(set)).await,
         );
         let disk = match self.has_no_new_disks() {
             Some(why) => skipped("disk", disk, why),
             None => check_result(
                 "disk",
                 disk,
-                cluster.admit(predicted_pod_and_claim::disk(set)).await,
+                self.dry_run(predicted_pod_and_claim::disk(set)).await,
             ),
         };
         if let Some(found) = self.found
@@ -197,6 +197,18 @@ impl PreflightChecks<'_> {
             return vec![pod, disk, critical_result("quota", error)];
         }
         vec![pod, disk]
+    }
+
+    async fn dry_run<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {
+        let Some(object) = object else {
+            return Ok(());
+        };
+        self.context
+            .cluster
+            .admission(&object)
+            .await
+            .into_result()
+            .map(drop)
     }
 
     /// Only warns, because `create` needs neither pod, and there may never be a schedule.
@@ -350,7 +362,10 @@ fn check_result(id: &'static str, fine: &str, answer: Result<(), Fault>) -> Chec
         Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
             unknown(format!("this right is missing: {}", denied.right))
         }
-        Err(fault) if fault.is_transient() => unknown(fault.to_string()),
+        // "Already exists" means that an earlier object is still being deleted.
+        Err(fault) if fault.is_transient() || fault.is_already_exists() => {
+            unknown(fault.to_string())
+        }
         Err(fault) => critical_result(id, fault.into()),
     }
 }

@@ -9,6 +9,7 @@ use k8s_openapi::api::core::v1::Pod;
 use tokio::time::Instant;
 
 use crate::cluster::Fault;
+use crate::cluster::change::admission_dry_run::Admission;
 use crate::cluster::change::disk_move::class_of;
 use crate::cluster::change::disk_move::storage_differences;
 use crate::cluster::change::restore_disk::HelperPodState;
@@ -70,9 +71,12 @@ pub(super) async fn prepare(
     ) else {
         return Ok(None);
     };
-    let admitted = cluster.admission(&claim).await.into_result();
-    let admitted = admitted.map_err(|fault| rejection(context, name, fault))?;
-    let admitted = admitted.map_or_else(|| claim.clone(), |it| *it);
+    let admitted = match cluster.admission(&claim).await {
+        Admission::NameTaken(_) => claim.clone(),
+        admission => *admission
+            .into_result()
+            .map_err(|fault| rejection(context, name, fault))?,
+    };
     if let Some(it) = storage_differences(&admitted, &desired.storage).first() {
         let why = format!("admission sets {} of a new claim to {}", it.field, it.have);
         return Err(refusal(name, &why).hint("ask for that value, or have the policy changed"));

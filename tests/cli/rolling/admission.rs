@@ -152,6 +152,14 @@ async fn a_webhook_that_denies_this_user_every_pod_proves_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_webhook_that_speaks_of_a_quota_still_rejects_the_pod() {
+    const DENIED: &str = "admission webhook \"w\" denied the request: exceeded quota for tenant";
+    let world = ensemble(3, 0).await;
+    admit(&world, |pod| limit_range(pod).and(Some(DENIED)));
+    refuses(&world, "update zk --memory 2Gi", DENIED).await;
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_denial_of_both_pods_proves_nothing_whatever_its_wording() {
     let policies: [Admission; 2] = [
         |pod| {
