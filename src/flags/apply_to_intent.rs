@@ -11,6 +11,7 @@ use crate::ensemble::notation::Notation;
 use crate::ensemble::settings;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::access::NETWORK_POLICY;
+use crate::ensemble::settings::access::NODE_PORTS;
 use crate::ensemble::settings::access::REQUIRE_AUTH;
 use crate::ensemble::settings::access::SASL;
 use crate::ensemble::settings::access::TLS;
@@ -141,9 +142,10 @@ impl UpdateFlags {
         Ok(())
     }
 
-    /// Returns the first key that a `KEY-` argument removes.
+    /// Returns the first key that a `KEY-` argument removes. For a node port, that means "any".
     pub(super) fn first_removed_key(&self) -> Option<&str> {
-        let maps = settings::all().filter(|it| it.kind == definition::Kind::Map);
+        let maps =
+            settings::all().filter(|it| it.kind == definition::Kind::Map && it.name != NODE_PORTS);
         maps.flat_map(|it| self.all(it.name))
             .find_map(|it| removed_key(it))
     }

@@ -25,9 +25,6 @@ use crate::ensemble::settings::definition::SERVER;
 use crate::ensemble::settings::definition::Setting;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 
-/// The values that may start with a hyphen. For a number, its parser can then say what is wrong.
-const HYPHENATED: [&str; 6] = ["FLAGS", "N", "SIZE", "CPU", "DURATION", "UID|none"];
-
 const CONFIG_FILE: &str = "config-file";
 
 /// The settings that the user has stated, as flags or as the fields of an ensemble file.
@@ -117,7 +114,7 @@ fn argument(setting: &'static Setting) -> Arg {
     };
     argument = argument
         .value_name(value_name)
-        .allow_hyphen_values(HYPHENATED.contains(&value_name));
+        .allow_hyphen_values(flag.allows_hyphen);
     if matches!(kind, Kind::List | Kind::Map) {
         argument = argument
             .action(ArgAction::Append)

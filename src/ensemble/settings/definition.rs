@@ -1,4 +1,4 @@
-//! What each setting declares about itself. No field has a default, so none can be forgotten.
+//! What each setting declares about itself. No field of `Setting` has a default, so none can be forgotten.
 
 use serde_json::Value;
 
@@ -50,6 +50,8 @@ pub(crate) struct Flag {
     pub(crate) help: &'static str,
     /// The value that the flag has if it is given without one.
     pub(crate) implicit_value: Option<&'static str>,
+    /// Whether the value may start with a hyphen. The parser of a number can then say what is wrong.
+    pub(crate) allows_hyphen: bool,
     pub(crate) conflicts: &'static [Name],
     /// Whether only the verbs that create an ensemble have the flag.
     pub(crate) is_for_creation: bool,
@@ -66,6 +68,7 @@ impl Flag {
             value_name: Some(value_name),
             help,
             implicit_value: None,
+            allows_hyphen: false,
             conflicts: &[],
             is_for_creation: false,
         }
@@ -73,6 +76,11 @@ impl Flag {
 
     pub(super) const fn alone_means(mut self, value: &'static str) -> Self {
         self.implicit_value = Some(value);
+        self
+    }
+
+    pub(super) const fn allowing_hyphen(mut self) -> Self {
+        self.allows_hyphen = true;
         self
     }
 

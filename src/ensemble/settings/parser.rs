@@ -127,9 +127,9 @@ impl<T> Parser for Dependent<T> {
 
 /// Values that may hold a password. They are validated only when they are stored, by a function
 /// whose errors leave it out.
-pub(super) struct Unquoted(pub(super) fn(&mut Ensemble, &[String]) -> Result<(), String>);
+pub(super) struct Confidential(pub(super) fn(&mut Ensemble, &[String]) -> Result<(), String>);
 
-impl Parser for Unquoted {
+impl Parser for Confidential {
     fn check(&self, _: &str) -> Result<(), String> {
         Ok(())
     }

@@ -161,6 +161,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             "UID|none",
             "User and group that own the data, or none to let the cluster choose",
         )
+        .allowing_hyphen()
         .for_creation(),
         parser: &One(values::user, |it, user| it.placement.run_as_user = user),
         default: Some("none on OpenShift, 1000 elsewhere"),
@@ -180,7 +181,8 @@ pub(super) const SETTINGS: &[Setting] = &[
             "DURATION",
             "Time that a terminating pod keeps refusing connections, so that kube-proxy can \
              catch up",
-        ),
+        )
+        .allowing_hyphen(),
         parser: &One(values::shutdown_delay, |it, seconds| {
             it.shutdown_delay_seconds = Some(seconds)
         }),

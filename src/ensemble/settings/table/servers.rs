@@ -22,10 +22,10 @@ use crate::ensemble::settings::definition::SERVER;
 use crate::ensemble::settings::definition::Secrecy;
 use crate::ensemble::settings::definition::Setting;
 use crate::ensemble::settings::parser::Choice;
+use crate::ensemble::settings::parser::Confidential;
 use crate::ensemble::settings::parser::Dependent;
 use crate::ensemble::settings::parser::List;
 use crate::ensemble::settings::parser::One;
-use crate::ensemble::settings::parser::Unquoted;
 use crate::ensemble::settings::quantity;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::CPU;
@@ -53,6 +53,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             "N",
             "Number of voting servers, 1 to 9, preferably odd",
         )
+        .allowing_hyphen()
         .for_creation(),
         parser: &One(voters, |it, size| it.replicas = size),
         default: Some("3"),
@@ -123,7 +124,7 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: STORAGE,
         kind: Kind::Text,
-        flag: Flag::new(SERVER, "SIZE", "Size of each server's disk"),
+        flag: Flag::new(SERVER, "SIZE", "Size of each server's disk").allowing_hyphen(),
         parser: &Dependent(quantity::storage, set_disk_size),
         default: Some("8Gi"),
         value: |it| json!(it.disk_size()),
@@ -167,7 +168,8 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: CPU,
         kind: Kind::Text,
-        flag: Flag::new(SERVER, "CPU", "CPU request of each server, or 0 for none"),
+        flag: Flag::new(SERVER, "CPU", "CPU request of each server, or 0 for none")
+            .allowing_hyphen(),
         parser: &One(quantity::cpu_request, |it, request| {
             it.set_cpu_request(Some(request).filter(|it| 0 < it.millis()));
         }),
@@ -183,7 +185,7 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: CPU_LIMIT,
         kind: Kind::Text,
-        flag: Flag::new(POD, "CPU", "CPU limit of each server"),
+        flag: Flag::new(POD, "CPU", "CPU limit of each server").allowing_hyphen(),
         parser: &One(quantity::cpu, |it, limit| it.cpu_limit = Some(limit)),
         default: None,
         value: |it| json!(it.cpu_limit),
@@ -194,7 +196,8 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: MEMORY,
         kind: Kind::Text,
-        flag: Flag::new(SERVER, "SIZE", "Memory request and limit of each server"),
+        flag: Flag::new(SERVER, "SIZE", "Memory request and limit of each server")
+            .allowing_hyphen(),
         parser: &One(quantity::memory, |it, size| it.memory = size),
         default: Some("1Gi"),
         value: |it| json!(it.memory),
@@ -205,7 +208,7 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: HEAP,
         kind: Kind::Text,
-        flag: Flag::new(JVM, "SIZE", "JVM heap size"),
+        flag: Flag::new(JVM, "SIZE", "JVM heap size").allowing_hyphen(),
         parser: &One(quantity::memory, |it, size| it.heap = Some(size)),
         default: Some("60 % of the memory"),
         value: |it| json!(it.heap),
@@ -216,8 +219,8 @@ pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: JVM_FLAGS,
         kind: Kind::Text,
-        flag: Flag::new(JVM, "FLAGS", "Additional flags for the server's JVM"),
-        parser: &Unquoted(store_jvm_flags),
+        flag: Flag::new(JVM, "FLAGS", "Additional flags for the server's JVM").allowing_hyphen(),
+        parser: &Confidential(store_jvm_flags),
         default: None,
         value: |it| json!(it.jvm_flags),
         reset: Reset::To("None", |it| it.jvm_flags.clear()),
@@ -246,7 +249,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: CONFIG,
         kind: Kind::Map,
         flag: Flag::new(SERVER, "KEY=VALUE", "Setting for zoo.cfg"),
-        parser: &Unquoted(store_config),
+        parser: &Confidential(store_config),
         default: None,
         value: |it| json!(it.config),
         reset: Reset::To("The plugin's defaults", |it| it.config.clear()),
