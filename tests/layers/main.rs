@@ -114,14 +114,23 @@ fn the_core_uses_no_feature_and_a_feature_only_what_a_lower_one_exports() {
         if own.is_none() && ABOVE_FEATURES.contains(&module(&source.path)) {
             return None;
         }
+        let extends_cluster = |line: &str| {
+            let name = line.trim().strip_prefix("impl ").unwrap_or_default();
+            !name.contains(" for ")
+                && name
+                    .rsplit("::")
+                    .next()
+                    .is_some_and(|it| it.starts_with("Cluster "))
+        };
         // The core could call such a method without an import.
-        if own.is_some() && source.code.contains("impl Cluster ") {
+        if own.is_some() && source.code.lines().any(extends_cluster) {
             return Some("must not add methods to Cluster".to_owned());
         }
         FEATURES.iter().enumerate().find_map(|(rank, feature)| {
             let prefix = format!("crate::{feature}");
             let is_used = named_after(&source.code, "crate::").any(|it| it == *feature);
-            if own < Some(rank) && is_used || source.code.contains(&format!("use {prefix};")) {
+            let hides_path = |end| source.code.contains(&format!("use {prefix}{end}"));
+            if own < Some(rank) && is_used || [";", " as ", "::{"].into_iter().any(hides_path) {
                 return Some(format!("must not use {prefix}"));
             }
             let prefix = prefix + "::";
