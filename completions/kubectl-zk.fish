@@ -82,56 +82,20 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "completion" -
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "options" -d 'Print the flags that every verb accepts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd [default: 3]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l observers -d 'Number of additional, non-voting servers [default: 0]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage-class -d 'StorageClass of the disks [default: the cluster\'s default]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose [default: none on OpenShift, 1000 elsewhere]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image -d 'Container image: the official `zookeeper` or a compatible one [default: docker.io/library/zookeeper:3.9.7]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image-pull-policy -d 'Image pull policy [default: chosen by Kubernetes]' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage-class -d 'StorageClass of the disks [default: the cluster\'s default]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cpu -d 'CPU request of each server, or 0 for none [default: 250m]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-type -d 'Type of the client Service [default: internal to the cluster]' -r -f -a "ClusterIP\t'Only inside the cluster'
-NodePort\t'A port on every node'
-LoadBalancer\t'An address outside the cluster'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l anti-affinity -d 'Pod anti-affinity between the servers [default: preferred]' -r -f -a "preferred\t'Place servers apart if possible'
-required\t'Servers that cannot be placed apart do not start'
-none\t'No anti-affinity'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports [default: auto]' -r -f -a "auto\t''
-namespace\t''
-open\t''
-isolated\t''
-true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l log-level -d 'Log level of the servers: error, warn, info or debug [default: info]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Local if address ranges are named, or else Cluster]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l metrics -d 'Serve Prometheus metrics, which slows writes down [default: false]' -r -f -a "true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods [default: true]' -r -f -a "true\t''
-false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not [default: off]' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -142,6 +106,42 @@ false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on, unless you have your own JAAS file [default: none]' -r -f -a "sasl\t''
 x509\t''
 none\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-type -d 'Type of the client Service [default: internal to the cluster]' -r -f -a "ClusterIP\t'Only inside the cluster'
+NodePort\t'A port on every node'
+LoadBalancer\t'An address outside the cluster'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses [default: Local if address ranges are named, or else Cluster]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports [default: auto]' -r -f -a "auto\t''
+namespace\t''
+open\t''
+isolated\t''
+true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l metrics -d 'Serve Prometheus metrics, which slows writes down [default: false]' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l anti-affinity -d 'Pod anti-affinity between the servers [default: preferred]' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l priority-class -d 'PriorityClass of the pods' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods [default: true]' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose [default: none on OpenShift, 1000 elsewhere]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server\'s data directory, an archive of one, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
@@ -271,56 +271,20 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s q -l qu
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l observers -d 'Number of additional, non-voting servers' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage-class -d 'StorageClass of the disks' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image -d 'Container image: the official `zookeeper` or a compatible one' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image-pull-policy -d 'Image pull policy' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage -d 'Size of each server\'s disk' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage-class -d 'StorageClass of the disks' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cpu -d 'CPU request of each server, or 0 for none' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l memory -d 'Memory request and limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l heap -d 'JVM heap size' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
-NodePort\t'A port on every node'
-LoadBalancer\t'An address outside the cluster'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
-required\t'Servers that cannot be placed apart do not start'
-none\t'No anti-affinity'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
-namespace\t''
-open\t''
-isolated\t''
-true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l log-level -d 'Log level of the servers: error, warn, info or debug' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
-false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -331,6 +295,42 @@ false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on, unless you have your own JAAS file' -r -f -a "sasl\t''
 x509\t''
 none\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
+NodePort\t'A port on every node'
+LoadBalancer\t'An address outside the cluster'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
+open\t''
+isolated\t''
+true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l priority-class -d 'PriorityClass of the pods' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s o -l output -d 'Output format: table, wide, json, yaml, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l fail-on -d 'Exit with 3 if there is a finding of this severity or higher' -r -f -a "warning\t'Warnings and critical findings'
 critical\t'Critical findings only'"
@@ -1400,43 +1400,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cpu-lim
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l memory -d 'Memory request and limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l heap -d 'JVM heap size' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
-NodePort\t'A port on every node'
-LoadBalancer\t'An address outside the cluster'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
-required\t'Servers that cannot be placed apart do not start'
-none\t'No anti-affinity'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
-namespace\t''
-open\t''
-isolated\t''
-true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l log-level -d 'Log level of the servers: error, warn, info or debug' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
-false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1447,6 +1412,41 @@ false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on, unless you have your own JAAS file' -r -f -a "sasl\t''
 x509\t''
 none\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
+NodePort\t'A port on every node'
+LoadBalancer\t'An address outside the cluster'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
+open\t''
+isolated\t''
+true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l priority-class -d 'PriorityClass of the pods' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l storage-class -d 'StorageClass to move the disks to; requires --replace-disks' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
@@ -1527,43 +1527,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cpu-limit
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l memory -d 'Memory request and limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l heap -d 'JVM heap size' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
-NodePort\t'A port on every node'
-LoadBalancer\t'An address outside the cluster'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
-required\t'Servers that cannot be placed apart do not start'
-none\t'No anti-affinity'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
-namespace\t''
-open\t''
-isolated\t''
-true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l log-level -d 'Log level of the servers: error, warn, info or debug' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
-false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1574,6 +1539,41 @@ false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on, unless you have your own JAAS file' -r -f -a "sasl\t''
 x509\t''
 none\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
+NodePort\t'A port on every node'
+LoadBalancer\t'An address outside the cluster'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
+open\t''
+isolated\t''
+true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l priority-class -d 'PriorityClass of the pods' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l storage-class -d 'StorageClass to move the disks to; requires --replace-disks' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
@@ -1763,56 +1763,20 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-names
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-context -d 'Kubeconfig context of the new ensemble [default: the source\'s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l observers -d 'Number of additional, non-voting servers' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage-class -d 'StorageClass of the disks' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image -d 'Container image: the official `zookeeper` or a compatible one' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-policy -d 'Image pull policy' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage -d 'Size of each server\'s disk' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage-class -d 'StorageClass of the disks' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu -d 'CPU request of each server, or 0 for none' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l memory -d 'Memory request and limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l heap -d 'JVM heap size' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
-NodePort\t'A port on every node'
-LoadBalancer\t'An address outside the cluster'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
-required\t'Servers that cannot be placed apart do not start'
-none\t'No anti-affinity'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
-namespace\t''
-open\t''
-isolated\t''
-true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l log-level -d 'Log level of the servers: error, warn, info or debug' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
-false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1823,6 +1787,42 @@ false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on, unless you have your own JAAS file' -r -f -a "sasl\t''
 x509\t''
 none\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
+NodePort\t'A port on every node'
+LoadBalancer\t'An address outside the cluster'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
+open\t''
+isolated\t''
+true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l priority-class -d 'PriorityClass of the pods' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
@@ -1868,56 +1868,20 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s o -l out
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l timeout -d 'Maximum time for the operation' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l observers -d 'Number of additional, non-voting servers' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l storage-class -d 'StorageClass of the disks' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l image -d 'Container image: the official `zookeeper` or a compatible one' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l image-pull-policy -d 'Image pull policy' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l storage -d 'Size of each server\'s disk' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l storage-class -d 'StorageClass of the disks' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cpu -d 'CPU request of each server, or 0 for none' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l memory -d 'Memory request and limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l heap -d 'JVM heap size' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
-NodePort\t'A port on every node'
-LoadBalancer\t'An address outside the cluster'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
-required\t'Servers that cannot be placed apart do not start'
-none\t'No anti-affinity'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
-namespace\t''
-open\t''
-isolated\t''
-true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l log-level -d 'Log level of the servers: error, warn, info or debug' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
-false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
-false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l tls -d 'Serve clients over TLS: both (the default without a value) also serves plaintext clients, and only does not' -r -f -a "both\t''
 only\t''
 off\t''"
@@ -1928,6 +1892,42 @@ false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l require-auth -d 'Close the sessions of clients that do not authenticate this way; sasl turns SASL on, unless you have your own JAAS file' -r -f -a "sasl\t''
 x509\t''
 none\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-type -d 'Type of the client Service' -r -f -a "ClusterIP\t'Only inside the cluster'
+NodePort\t'A port on every node'
+LoadBalancer\t'An address outside the cluster'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l node-port -d 'Fixed node port for the port client or client-tls (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l external-traffic-policy -d 'Cluster, or Local to keep external clients\' addresses' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l ip-family-policy -d 'SingleStack, PreferDualStack or RequireDualStack, for the client Service' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l network-policy -d 'Who may connect; only members reach the peer and election ports. namespace admits the clients of this namespace, open admits all, isolated leaves them to other policies, auto chooses, and true admits all but only to the client and metrics ports' -r -f -a "auto\t''
+namespace\t''
+open\t''
+isolated\t''
+true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l allow-from -d 'Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace, NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l metrics -d 'Serve Prometheus metrics, which slows writes down' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l anti-affinity -d 'Pod anti-affinity between the servers' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l topology-key -d 'Topology key for the anti-affinity (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, * or *:EFFECT (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l priority-class -d 'PriorityClass of the pods' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l disruption-budget -d 'Create a PodDisruptionBudget; turn it off if another one selects the pods' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cluster -d 'The kubeconfig cluster to use' -r

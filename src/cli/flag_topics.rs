@@ -35,7 +35,7 @@ const COMMON: [(&str, &str); 12] = [
 const TOPICS: [(&str, &str); 12] = [
     (
         "Server options",
-        "storage-class replace-disks unset default-settings",
+        "replicas image storage storage-class replace-disks unset default-settings",
     ),
     (
         "Security options",

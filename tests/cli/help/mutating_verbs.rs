@@ -23,10 +23,10 @@ fn of_create() {
     Options:
           --replicas <N>                    Number of voting servers, 1 to 9, preferably odd [default:
                                             3]
-          --storage-class <NAME>            StorageClass of the disks [default: the cluster's default]
           --image <IMAGE>                   Container image: the official `zookeeper` or a compatible
                                             one [default: docker.io/library/zookeeper:3.9.7]
           --storage <SIZE>                  Size of each server's disk [default: 8Gi]
+          --storage-class <NAME>            StorageClass of the disks [default: the cluster's default]
           --cpu <CPU>                       CPU request of each server, or 0 for none [default: 250m]
           --memory <SIZE>                   Memory request and limit of each server [default: 1Gi]
           --tls[=<MODE>]                    Serve clients over TLS: both (the default without a value)
@@ -64,6 +64,13 @@ fn of_create() {
               Annotation of the client Service, KEY=VALUE (can be repeated)
           --load-balancer-source-range <CIDR>
               Source range that may connect to the load balancer (can be repeated)
+          --node-port <NAME=PORT>
+              Fixed node port for the port client or client-tls (can be repeated)
+          --external-traffic-policy <POLICY>
+              Cluster, or Local to keep external clients' addresses [default: Local if address ranges
+              are named, or else Cluster]
+          --ip-family-policy <POLICY>
+              SingleStack, PreferDualStack or RequireDualStack, for the client Service
           --network-policy[=<MODE>]
               Who may connect; only members reach the peer and election ports. namespace admits the
               clients of this namespace, open admits all, isolated leaves them to other policies, auto
@@ -72,31 +79,24 @@ fn of_create() {
           --allow-from <SOURCE>
               Admit only these clients: NAMESPACE, KEY=VALUE for pods in this namespace,
               NAMESPACE:KEY=VALUE (* for any namespace), or a CIDR (can be repeated)
-          --node-port <NAME=PORT>
-              Fixed node port for the port client or client-tls (can be repeated)
-          --external-traffic-policy <POLICY>
-              Cluster, or Local to keep external clients' addresses [default: Local if address ranges
-              are named, or else Cluster]
-          --ip-family-policy <POLICY>
-              SingleStack, PreferDualStack or RequireDualStack, for the client Service
           --metrics[=<BOOL>]
               Serve Prometheus metrics, which slows writes down [default: false] [possible values: true,
               false]
 
     Pod options:
-          --run-as-user <UID|none>      User and group that own the data, or none to let the cluster
-                                        choose [default: none on OpenShift, 1000 elsewhere]
           --image-pull-policy <POLICY>  Image pull policy [default: chosen by Kubernetes] [possible
                                         values: Always, IfNotPresent, Never]
           --image-pull-secret <NAME>    Image pull Secret (can be repeated)
           --cpu-limit <CPU>             CPU limit of each server
-          --shutdown-delay <DURATION>   Time that a terminating pod keeps refusing connections, so that
-                                        kube-proxy can catch up [default: 5s]
-          --pod-template <FILE>         File with a partial Kubernetes pod template to add to the pods,
-                                        or - for standard input
-          --service-account <NAME>      ServiceAccount of the pods; stored in the pod template
           --log-level <LEVEL>           Log level of the servers: error, warn, info or debug [default:
                                         info]
+          --run-as-user <UID|none>      User and group that own the data, or none to let the cluster
+                                        choose [default: none on OpenShift, 1000 elsewhere]
+          --shutdown-delay <DURATION>   Time that a terminating pod keeps refusing connections, so that
+                                        kube-proxy can catch up [default: 5s]
+          --service-account <NAME>      ServiceAccount of the pods; stored in the pod template
+          --pod-template <FILE>         File with a partial Kubernetes pod template to add to the pods,
+                                        or - for standard input
 
     JVM options:
           --heap <SIZE>        JVM heap size [default: 60 % of the memory]
