@@ -80,12 +80,8 @@ fn invalid_value(setting: &Setting, value: &str, why: String) -> Problem {
             "a file cannot stop an ensemble; `scale` with --replicas 0 prints the commands that do",
         );
     }
-    let choices = setting.parser.choices();
-    with_meant_choice(
-        problem,
-        value,
-        &Vec::from_iter(choices.iter().map(|it| it.0)),
-    )
+    let choices: Vec<&str> = setting.parser.choices().iter().map(|it| it.0).collect();
+    with_meant_choice(problem, value, &choices)
 }
 
 fn with_meant_choice(problem: Problem, value: &str, choices: &[&str]) -> Problem {

@@ -86,7 +86,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             "TLS Secret with the certificate for the client port, such as one of cert-manager",
         ),
         parser: &One(values::object_name, |it, name| {
-            it.security.tls_secret = Some(name)
+            it.security.tls_secret = Some(name);
         }),
         default: None,
         value: |it| json!(it.security.tls_secret),
@@ -105,7 +105,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             "Additional DNS name or IP address for the certificate of the client port",
         ),
         parser: &List(values::certificate_name, |it, all| {
-            it.security.tls_names = all.into_iter().collect()
+            it.security.tls_names = all.into_iter().collect();
         }),
         default: None,
         value: |it| json!(it.security.tls_names),

@@ -66,7 +66,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: Kind::List,
         flag: Flag::new(SCHEDULING, "LABEL", "Topology key for the anti-affinity"),
         parser: &List(values::label_key, |it, all| {
-            it.placement.topology_keys = all
+            it.placement.topology_keys = all;
         }),
         default: Some("host and zone"),
         value: |it| json!(it.placement.topology_keys),
@@ -85,7 +85,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             "Topology key for spreading the servers evenly",
         ),
         parser: &One(values::label_key, |it, key| {
-            it.placement.topology_spread = Some(key)
+            it.placement.topology_spread = Some(key);
         }),
         default: None,
         value: |it| json!(it.placement.topology_spread),
@@ -128,7 +128,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: Kind::Text,
         flag: Flag::new(SCHEDULING, "NAME", "PriorityClass of the pods"),
         parser: &One(values::object_name, |it, name| {
-            it.placement.priority_class = Some(name)
+            it.placement.priority_class = Some(name);
         }),
         default: None,
         value: |it| json!(it.placement.priority_class),
@@ -184,7 +184,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         )
         .allowing_hyphen(),
         parser: &One(values::shutdown_delay, |it, seconds| {
-            it.shutdown_delay_seconds = Some(seconds)
+            it.shutdown_delay_seconds = Some(seconds);
         }),
         default: Some("5s"),
         value: |it| json!(it.shutdown_delay_seconds.map(|it| format!("{it}s"))),

@@ -157,7 +157,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             .for_creation()
         },
         parser: &Choice(&[("true", "", ())], |it, ()| {
-            it.storage = Storage::Ephemeral
+            it.storage = Storage::Ephemeral;
         }),
         default: None,
         value: |it| json!(it.is_ephemeral()),
@@ -296,7 +296,7 @@ fn no_disk(name: Name, property: &str) -> String {
 
 fn store_jvm_flags(ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String> {
     for flags in texts {
-        jvm_flags::check(flags).map_err(|why| why.to_string())?;
+        jvm_flags::check(flags)?;
         setting::check_jvm_flags(flags).map_err(|why| why.to_string())?;
         ensemble.jvm_flags.clone_from(flags);
     }
@@ -308,7 +308,7 @@ fn store_config(ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String>
     let lines = texts.iter().map(String::as_str);
     let set = lines.clone().filter(|it| values::removed_key(it).is_none());
     for (key, value) in set.clone().filter_map(|it| it.split_once('=')) {
-        setting::check_characters(key.trim(), value).map_err(|why| why.to_string())?;
+        setting::check_characters(key.trim(), value)?;
     }
     let entries = setting::parse(set).map_err(|why| why.to_string())?;
     ensemble.config.extend(entries);
