@@ -27,6 +27,8 @@ pub(crate) struct Run {
     pub(crate) applied: bool,
     /// The servers whose StatefulSets the run has given a new template.
     pub(crate) new_templates: BTreeSet<ServerId>,
+    /// Whether the run has observed an unfinished update.
+    pub(crate) saw_update: bool,
     /// Whether the run has expanded disks.
     pub(crate) grown: bool,
     /// The server whose disk the run has deleted.
@@ -55,6 +57,7 @@ impl Run {
             (self.version, self.since) = (version, elapsed);
         }
         self.elapsed = elapsed;
+        self.saw_update |= seen.updating;
         self.leaderless = if seen.leaders().is_empty() {
             self.leaderless.or(Some(elapsed))
         } else {

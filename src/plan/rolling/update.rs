@@ -102,6 +102,11 @@ impl Pass {
         if let Some(pending) = stored_pending(&self.changes, seen) {
             run.new_templates.extend(&self.pending_at_start - pending);
         }
+        // The run that finishes an update removes its record, and then releases the lease.
+        let has_ended = run.saw_update && !seen.updating && seen.change.is_none();
+        if has_ended && self.changes.desired.as_deref() == seen.ensemble() {
+            run.new_templates.extend(&self.changes.templates);
+        }
         run
     }
 

@@ -170,6 +170,19 @@ fn a_run_neither_repeats_nor_retracts_what_another_run_of_the_update_has_applied
 }
 
 #[test]
+fn a_run_applies_nothing_after_another_run_has_finished_the_update() {
+    let mut world = World::new(goal(3, 0), id(2));
+    let update = update_with_a_serving_canary(&mut world);
+    let (pass, mut run) = (&update.state.pass, update.run.clone());
+    world.seen.updating = true;
+    run.look(&world.seen, run.elapsed);
+    assert_eq!(pass.pending(&world.seen, &run), [id(2), id(3)].into());
+    world.seen.updating = false;
+    run.look(&world.seen, run.elapsed);
+    assert_eq!(pass.pending(&world.seen, &run), [].into());
+}
+
+#[test]
 fn a_record_from_before_the_pass_does_not_count_as_its_progress() {
     let mut world = World::new(goal(3, 0), id(2));
     let mut before = world.seen.clone();
