@@ -55,10 +55,6 @@ impl Cluster {
         match created.map_err(Fault::from) {
             Ok(admitted) => Admission::Admitted(Box::new(admitted)),
             Err(fault) if fault.is_already_exists() => Admission::NameTaken(fault),
-            // A policy can say anything, also that a quota is exceeded.
-            Err(fault) if fault.rejection() == Some(Rejection::Policy) && fault.is_rejection() => {
-                Admission::Rejected(fault)
-            }
             Err(fault) if fault.is_quota_exceeded() => Admission::NoRoom(fault),
             Err(fault) if fault.is_rejection() => Admission::Rejected(fault),
             Err(fault) => Admission::Unknown(fault),
@@ -80,8 +76,8 @@ impl Cluster {
         }
     }
 
-    /// Quotas are checked after the policies.
-    async fn passes_policies(&self, pod: &Pod) -> bool {
+    /// Returns whether the pod is admitted or fails only on a quota, which is checked last.
+    pub(crate) async fn passes_policies(&self, pod: &Pod) -> bool {
         match self.admission(pod).await {
             Admission::Admitted(_) | Admission::NameTaken(_) | Admission::NoRoom(_) => true,
             Admission::Rejected(fault) | Admission::Unknown(fault) => {

@@ -286,14 +286,16 @@ async fn find_objection(
                 objection => Ok(objection),
             };
         }
-        Admission::NoRoom(fault) => {
-            let Some((requested, limits)) = fault.server_message().and_then(parse_rejection) else {
-                return Err(fault);
-            };
-            let mut usage = pod_usage(next);
-            usage.extend(requested);
-            return check_quotas(context, change, usage, &limits).await;
-        }
+        Admission::NoRoom(fault) => match fault.server_message().and_then(parse_rejection) {
+            Some((requested, limits)) => {
+                let mut usage = pod_usage(next);
+                usage.extend(requested);
+                return check_quotas(context, change, usage, &limits).await;
+            }
+            // A webhook keeps this quota, and does not say what a stopped pod would free.
+            None if next != present && context.cluster.passes_policies(present).await => fault,
+            None => return Err(fault),
+        },
         Admission::NameTaken(fault) | Admission::Unknown(fault) => return Err(fault),
         Admission::Rejected(fault) => fault,
     };

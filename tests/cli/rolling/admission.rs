@@ -157,6 +157,8 @@ async fn a_webhook_that_speaks_of_a_quota_still_rejects_the_pod() {
     let world = ensemble(3, 0).await;
     admit(&world, |pod| limit_range(pod).and(Some(DENIED)));
     refuses(&world, "update zk --memory 2Gi", DENIED).await;
+    admit(&world, |_| Some(DENIED));
+    refuses(&world, "update zk --memory 2Gi", DENIED).await;
 }
 
 #[tokio::test(start_paused = true)]
