@@ -154,10 +154,11 @@ impl Fault {
         matches!(self, Self::Forbidden(denied) if denied.terminating_hint().is_some())
     }
 
-    /// Whether a `ResourceQuota` rejected the request. Admission plugins give no machine-readable
-    /// reason, only a message.
+    /// Whether a `ResourceQuota` or a webhook's quota rejected the request. Admission plugins give no
+    /// machine-readable reason, only a message, and a webhook chooses its own status.
     pub(crate) fn is_quota_exceeded(&self) -> bool {
-        matches!(self, Self::Forbidden(denied) if denied.message.contains("exceeded quota"))
+        let message = self.server_message().unwrap_or_default();
+        self.is_rejection() && message.contains("exceeded quota")
     }
 
     /// Returns the API server's own words, if it responded with an error.

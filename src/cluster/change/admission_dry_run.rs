@@ -26,7 +26,7 @@ pub(crate) enum Admission<K> {
     Admitted(Box<K>),
     /// The object was admitted, but another one has its name.
     NameTaken(Fault),
-    /// The object meets all rules, but a quota is used up.
+    /// A quota is used up.
     NoRoom(Fault),
     Rejected(Fault),
     Unknown(Fault),
@@ -76,7 +76,7 @@ impl Cluster {
         }
     }
 
-    /// Returns whether the pod is admitted or fails only on a quota, which is checked last.
+    /// Returns whether the pod is admitted, or is rejected because of a quota.
     pub(crate) async fn passes_policies(&self, pod: &Pod) -> bool {
         match self.admission(pod).await {
             Admission::Admitted(_) | Admission::NameTaken(_) | Admission::NoRoom(_) => true,

@@ -6,6 +6,8 @@ use serde_json::json;
 use crate::fake::World;
 use crate::fake::admission::Admission;
 use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::rolling::ensemble;
 use crate::security::refusal;
 
@@ -159,6 +161,12 @@ async fn a_webhook_that_speaks_of_a_quota_still_rejects_the_pod() {
     refuses(&world, "update zk --memory 2Gi", DENIED).await;
     admit(&world, |_| Some(DENIED));
     refuses(&world, "update zk --memory 2Gi", DENIED).await;
+    // This is the status if the webhook sets none.
+    let denial = ApiFault::Message(400, DENIED);
+    world.api.fault(Trigger::Always("create pods"), denial);
+    let outcome = world.zk("update zk --memory 2Gi").await;
+    assert!(outcome.failed().stderr.contains(DENIED), "{outcome}");
+    assert!(outcome.stderr.contains("nothing was changed"), "{outcome}");
 }
 
 #[tokio::test(start_paused = true)]
