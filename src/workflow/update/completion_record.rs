@@ -26,9 +26,6 @@ pub(super) async fn record_completion(
     desired: &Ensemble,
     seen: &mut Observed,
 ) -> Result<(), Error> {
-    if !seen.updating {
-        return Ok(());
-    }
     let force = options.force_conflicts;
     let compared = context
         .cluster
@@ -36,6 +33,9 @@ pub(super) async fn record_completion(
     let compared = Box::pin(compared).await?;
     if compared.iter().any(|it| it.template.is_some()) {
         return Err(external_edit_error(context, options));
+    }
+    if !seen.updating {
+        return Ok(());
     }
     let (looked, last_fault) = (RefCell::new(seen.clone()), LastTransientFault::default());
     let ended = poll::until(options.how.timeout, || async {

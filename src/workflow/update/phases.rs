@@ -360,7 +360,9 @@ impl Phases for Update<'_> {
         Box::pin(self.disks.begin(lease, seen, trial.as_ref())).await?;
         let DriveResult { mut seen, steps } =
             Box::pin(self.run_passes(&change.guard, lease)).await?;
-        if self.disks.is_complete(&seen).await? {
+        // A missing record does not prove that a concurrent run has applied the new templates.
+        let has_templates = !self.planned.borrow().changes.templates.is_empty();
+        if self.disks.is_complete(&seen).await? && (seen.updating || has_templates) {
             completion_record::record_completion(context, options, desired, &mut seen).await?;
         }
         if options.replace_disks {

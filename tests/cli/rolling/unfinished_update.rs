@@ -134,3 +134,22 @@ async fn someone_changed_what_was_rolled() {
     updated(&world, "-q").await.succeeded();
     assert_eq!(found(&world).await, "");
 }
+
+#[tokio::test(start_paused = true)]
+async fn removing_the_annotations_does_not_finish_an_update() {
+    let unlock = |store: &mut Store| {
+        store.change("configmaps", "zk", |map| {
+            let annotations = map["metadata"]["annotations"].as_object_mut().unwrap();
+            annotations.remove("kubectl-zk/updating").unwrap();
+            annotations.remove("kubectl-zk/change").unwrap();
+        });
+    };
+    let world = ensemble(3, 0).await;
+    let eviction = Trigger::Once("create pods/zk-server-2-0/eviction");
+    world.api.fault(eviction, ApiFault::Meanwhile(unlock));
+    let before = pods(&world);
+    updated(&world, "--memory 2Gi").await.failed();
+    assert_eq!(restarted(&world, &before), [2]);
+    updated(&world, "-q").await.succeeded();
+    assert_eq!(restarted(&world, &before), [1, 2, 3]);
+}
