@@ -10,7 +10,7 @@ pub(crate) mod ensemble_lookup;
 pub(crate) mod executor;
 pub(crate) mod file_warning;
 pub(crate) mod four_letter;
-pub(crate) mod id_generation;
+pub(crate) mod ids_and_passwords;
 pub(crate) mod incident_hints;
 pub(crate) mod invocation;
 pub(crate) mod last_transient_fault;

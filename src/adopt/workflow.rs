@@ -30,7 +30,7 @@ use crate::cluster::observe::adoption::new_servers;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
-use crate::engine::id_generation::new_identity;
+use crate::engine::ids_and_passwords::new_identity;
 use crate::engine::lease;
 use crate::engine::lease::ChangeLease;
 use crate::engine::observation_for_reports;

@@ -17,8 +17,8 @@ use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::assumptions;
 use crate::engine::ensemble_lookup::deleted_error;
-use crate::engine::id_generation;
-use crate::engine::id_generation::change_id;
+use crate::engine::ids_and_passwords;
+use crate::engine::ids_and_passwords::change_id;
 use crate::engine::last_transient_fault::LastTransientFault;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::refusal_error;
@@ -232,7 +232,7 @@ pub(crate) async fn announcement_for(
     let announced_for_verb = announced.filter(|_| mode == LeaseMode::Joining);
     let suspended = announced_for_verb.and_then(|it| conflict::suspended_by(goal, it, resolution));
     Ok(Announcement {
-        id: id_generation::change_id()?,
+        id: ids_and_passwords::change_id()?,
         aim: goal.clone(),
         since: now,
         seen: now,

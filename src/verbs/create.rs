@@ -10,7 +10,7 @@ use crate::backup::workflow::restore::step_report::StepReport;
 use crate::cluster::Cluster;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
-use crate::engine::id_generation::new_identity;
+use crate::engine::ids_and_passwords::new_identity;
 use crate::engine::invocation::Invocation;
 use crate::engine::manifest_output;
 use crate::ensemble::Ensemble;

@@ -17,7 +17,7 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::fault::Fault;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
-use crate::engine::id_generation::change_id;
+use crate::engine::ids_and_passwords::change_id;
 use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;

@@ -18,7 +18,7 @@ use crate::apply::workflow::shared_paths::Shares;
 use crate::cluster::observe::user_logins::summarize;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
-use crate::engine::id_generation::new_password;
+use crate::engine::ids_and_passwords::new_password;
 use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Chroot;

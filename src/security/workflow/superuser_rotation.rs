@@ -16,7 +16,7 @@ use crate::engine::Context;
 use crate::engine::client_session;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
-use crate::engine::id_generation::new_password;
+use crate::engine::ids_and_passwords::new_password;
 use crate::engine::lease::ChangeLease;
 use crate::engine::plan_output::require_complete_plan;
 use crate::engine::refusal_hints::Attempt;

@@ -9,7 +9,7 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
-use crate::engine::id_generation::identity_to_create;
+use crate::engine::ids_and_passwords::identity_to_create;
 use crate::engine::manifest_output;
 use crate::engine::refusal_hints::create::partial_creation_error;
 use crate::ensemble::EnsembleName;

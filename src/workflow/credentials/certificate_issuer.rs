@@ -14,7 +14,7 @@ use rcgen::KeyPair;
 use rcgen::KeyUsagePurpose;
 
 use crate::cluster::observe::security_state::TlsSecrets;
-use crate::engine::id_generation::change_id;
+use crate::engine::ids_and_passwords::change_id;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::CHAIN_KEY;

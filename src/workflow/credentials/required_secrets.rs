@@ -9,7 +9,7 @@ use k8s_openapi::api::core::v1::Secret;
 
 use crate::cluster::observe::security_state::TlsSecrets;
 use crate::engine::Context;
-use crate::engine::id_generation::new_password;
+use crate::engine::ids_and_passwords::new_password;
 use crate::engine::quorum_wait::missing_identity_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;

@@ -21,7 +21,7 @@ use crate::engine::driver::control_loop::Decision;
 use crate::engine::driver::control_loop::Reconciler;
 use crate::engine::driver::control_loop::reconcile;
 use crate::engine::executor::StepOutcome;
-use crate::engine::id_generation::new_uuid;
+use crate::engine::ids_and_passwords::new_uuid;
 use crate::engine::lease::ChangeLease;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::ChangeGoal;

@@ -13,7 +13,7 @@ use crate::backup::workflow::restore::step_report::StepReport;
 use crate::backup::workflow::restore::volume_claim::prepare_claim;
 use crate::backup::workflow::restore::volume_claim::require_name_free;
 use crate::engine::Context;
-use crate::engine::id_generation::new_uuid;
+use crate::engine::ids_and_passwords::new_uuid;
 use crate::ensemble::Ensemble;
 use crate::error::Error;
 use crate::plan::restore::step::RestoreStep;

@@ -11,7 +11,7 @@ use crate::backup::workflow::restore::secret_choice::is_user_name;
 use crate::backup::workflow::restore::secret_evidence;
 use crate::backup::workflow::restore::secret_evidence::Evidence;
 use crate::engine::Context;
-use crate::engine::id_generation::new_identity;
+use crate::engine::ids_and_passwords::new_identity;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeDetail;

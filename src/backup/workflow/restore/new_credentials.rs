@@ -17,7 +17,7 @@ use crate::backup::workflow::restore::secret_choice::Unusable;
 use crate::backup::workflow::restore::secret_choice::is_identity;
 use crate::backup::workflow::restore::secret_choice::is_user_name;
 use crate::engine::Context;
-use crate::engine::id_generation::new_password;
+use crate::engine::ids_and_passwords::new_password;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::TrustDomain;

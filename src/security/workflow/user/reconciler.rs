@@ -11,7 +11,7 @@ use crate::engine::Context;
 use crate::engine::driver::control_loop::Decision;
 use crate::engine::driver::control_loop::Reconciler;
 use crate::engine::executor::StepOutcome;
-use crate::engine::id_generation::new_password;
+use crate::engine::ids_and_passwords::new_password;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
 use crate::ensemble::Observed;
