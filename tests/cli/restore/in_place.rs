@@ -261,3 +261,15 @@ async fn a_claim_that_reports_its_use_is_swapped_once() {
         "{changes}"
     );
 }
+
+/// Stopping the servers frees their share of a `ResourceQuota`, but perhaps not of a webhook's.
+#[tokio::test(start_paused = true)]
+async fn a_webhook_that_denies_the_helper_pod_stops_no_server() {
+    const DENIED: &str = "admission webhook \"w\" denied the request: exceeded quota for tenant";
+    let world = World::with_zk().await;
+    let denial = ApiFault::Message(400, DENIED);
+    world.api.fault(Trigger::Always("create pods"), denial);
+    let (line, _folder) = line("--confirm zk --yes --dry-run=server");
+    let outcome = world.zk(&line).await;
+    assert!(outcome.failed().stderr.contains(DENIED), "{outcome}");
+}

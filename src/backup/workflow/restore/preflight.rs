@@ -158,8 +158,8 @@ pub(super) async fn check_can_start(
                 ),
             ))
         }
-        // Stopping the servers frees their share of the quota.
-        Err(fault) if fault.is_quota_exceeded() => Ok(()),
+        // Stopping the servers frees their share of a ResourceQuota, whose status is Forbidden.
+        Err(fault) if fault.is_forbidden() && fault.is_quota_exceeded() => Ok(()),
         admitted => Ok(admitted?),
     }
 }
