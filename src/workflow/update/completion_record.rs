@@ -81,7 +81,7 @@ pub(super) fn external_edit_error(context: &Context<'_>, options: &UpdateOptions
     let error = refused(
         context,
         options,
-        "someone else changed its StatefulSets while this command was running",
+        "someone else changed its StatefulSets or its ConfigMap while this command was running",
     );
     let diff = command!("kubectl zk diff {}", options.name);
     error

@@ -128,7 +128,7 @@ async fn someone_changed_what_was_rolled() {
     let eviction = Trigger::Once("create pods/zk-server-1-0/eviction");
     world.api.fault(eviction, ApiFault::Meanwhile(other));
     let outcome = updated(&world, "--memory 2Gi").await;
-    let why = "cannot update ensemble zk: someone else changed its StatefulSets while this command was running";
+    let why = "cannot update ensemble zk: someone else changed its StatefulSets or its ConfigMap while this command was running";
     assert!(outcome.failed().stderr.contains(why), "{outcome}");
     assert!(found(&world).await.contains("unfinished-update"));
     updated(&world, "-q").await.succeeded();
@@ -148,7 +148,9 @@ async fn removing_the_annotations_does_not_finish_an_update() {
     let eviction = Trigger::Once("create pods/zk-server-2-0/eviction");
     world.api.fault(eviction, ApiFault::Meanwhile(unlock));
     let before = pods(&world);
-    updated(&world, "--memory 2Gi").await.failed();
+    let outcome = updated(&world, "--memory 2Gi").await;
+    let why = "someone else changed its StatefulSets or its ConfigMap";
+    assert!(outcome.failed().stderr.contains(why), "{outcome}");
     assert_eq!(restarted(&world, &before), [2]);
     updated(&world, "-q").await.succeeded();
     assert_eq!(restarted(&world, &before), [1, 2, 3]);
