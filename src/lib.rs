@@ -30,9 +30,10 @@
 //! all of them.
 //!
 //! `Ensemble`, the desired state, is the input of `manifest`.
-//! `Observed`, the actual state, is the input of `plan` and `health`. The
-//! start script (`manifest/files/start.sh`) decides from each server's own disk whether that server
-//! bootstraps, resumes or joins.
+//! `Observed`, the actual state, is the input of `plan` and `health`. Its `Inspection` holds what
+//! only reports and the guard fetch, and the planners of changes do not read it. The start script
+//! (`manifest/files/start.sh`) decides from each server's own disk whether that server bootstraps,
+//! resumes or joins.
 //!
 //! A reading order:
 //!

@@ -5,6 +5,7 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::health::finding::Finding;
 use crate::health::impact::against_destroying_a_copy;
@@ -40,7 +41,7 @@ impl DataDoubts {
         unknown.retain(|id| {
             Some(*id) != leader && matches!(data.get(id), None | Some(Comparison::Unknown))
         });
-        seen.data = data;
+        seen.inspection.data = Fact::Known(data);
         Self {
             findings: against_destroying_a_copy(&seen),
             unknown: (1 < seen.members.len() && !unknown.is_empty())

@@ -100,14 +100,14 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         .await;
         quotas.is_enforced = settings.values().map(|it| it.enforces_quotas).max();
     }
-    seen.hard_quotas = quotas;
-    seen.open_user_znodes = open.map(Box::new);
-    seen.znodes = znodes.map_or(Fact::Unknown, Fact::Known);
-    seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
+    seen.inspection.hard_quotas = quotas;
+    seen.inspection.open_user_znodes = open.map(Box::new);
+    seen.inspection.znodes = znodes.map_or(Fact::Unknown, Fact::Known);
+    seen.inspection.admins = Fact::Known(with_client_pod_names(context, admins).await);
     let (managed_by, ineffective_login) = managed_by.unzip();
     seen.maker = managed_by;
-    seen.ineffective_login = ineffective_login.flatten();
-    seen.metrics = metrics;
+    seen.inspection.ineffective_login = ineffective_login.unwrap_or_default();
+    seen.inspection.metrics = Fact::Known(metrics);
 }
 
 /// Adds the metrics from which a forecast takes the servers' timings.
@@ -116,7 +116,7 @@ pub(crate) async fn add_timings(context: &Context<'_>, seen: &mut Observed) {
         let sample = LoadSampler::new().sample(server, Breakdown::Path).await;
         Some(ServerMetrics::new(&sample.ok()?.ok()?, None))
     });
-    seen.metrics = Box::pin(metrics).await;
+    seen.inspection.metrics = Fact::Known(Box::pin(metrics).await);
 }
 
 /// Without an intent, only the server knows its `jute.maxbuffer`.
@@ -193,7 +193,7 @@ pub(super) async fn add_volume_usage(context: &Context<'_>, seen: &mut Observed,
         };
         (member.id, volumes)
     });
-    seen.volumes = Some(join_all(all).await.into_iter().collect());
+    seen.inspection.volumes = Some(join_all(all).await.into_iter().collect());
 }
 
 fn looks_half_full(member: &Member) -> bool {
@@ -356,13 +356,18 @@ fn record(znodes: &mut Znodes, znode: &WalkedZnode, depth: usize) {
 async fn third_party_details(
     context: &Context<'_>,
     seen: &Observed,
-) -> Option<(ManagedBy, Option<String>)> {
+) -> Option<(ManagedBy, Fact<Option<String>>)> {
     let managed_by = seen.maker.clone()?;
     let (budgets, properties) = join!(
         context.cluster.budgets_of(&managed_by),
         query_serving(context, seen, async |server, _| properties(server).await)
     );
     let login = properties.values().find_map(|(_, warning)| warning.clone());
+    let login = if properties.is_empty() {
+        Fact::Unknown
+    } else {
+        Fact::Known(login)
+    };
     let properties = properties
         .into_iter()
         .map(|(id, (it, _))| (id, it))

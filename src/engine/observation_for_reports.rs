@@ -1,5 +1,5 @@
-//! Observes ensembles for the verbs that report on them. The fields of [`Observed`] that cost extra
-//! requests are filled in here, according to a [`Depth`].
+//! Observes ensembles for the verbs that report on them. Their `Inspection` is filled in here,
+//! according to a [`Depth`].
 
 use std::slice;
 
@@ -146,7 +146,7 @@ async fn observe_named(
     let filled = Box::pin(fill(context, slice::from_mut(&mut seen), depth, prefetched));
     let (nodes, ()) = join!(Box::pin(nodes), filled);
     if let Ok(nodes) = &nodes {
-        seen.zones = Fact::Known(zones(&seen, nodes));
+        seen.inspection.zones = Fact::Known(zones(&seen, nodes));
     }
     Ok(seen)
 }
@@ -274,17 +274,17 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         if !seen.is_third_party() {
             if seen.has_backup_schedule() {
                 let job = cluster.cron_job_of(seen, EnsembleName::backup_job).await;
-                seen.backups = runs_of(seen, job);
+                seen.inspection.backups = runs_of(seen, job);
             }
-            seen.evictions = Box::pin(cluster.evictions(seen)).await;
+            seen.inspection.evictions = Box::pin(cluster.evictions(seen)).await;
         }
         if let Some(backups) = backups {
-            seen.backups = backups;
+            seen.inspection.backups = backups;
         }
     }
     for seen in all {
         if depth < Depth::Status {
-            seen.backups = Fact::Unknown;
+            seen.inspection.backups = Fact::Unknown;
         } else {
             Box::pin(cluster.add_leftovers(seen)).await;
         }
@@ -310,14 +310,14 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
             Box::pin(cluster.add_node_candidates(seen)).await;
         }
         if has_advice && depth >= Depth::Diagnostics && !crowded_nodes(seen).is_empty() {
-            seen.bound_disks = Some(Box::pin(cluster.bound_disks(seen)).await);
+            seen.inspection.bound_disks = Some(Box::pin(cluster.bound_disks(seen)).await);
         }
         let mut causes = seen.members.values().filter_map(|it| it.root_cause(seen));
         if has_advice && causes.any(|it| it == RootCause::FullDisk)
             || disk_forecast::needs_larger_disks(seen)
-            || seen.volumes.is_some()
+            || seen.inspection.volumes.is_some()
         {
-            seen.can_expand_disks = Box::pin(cluster.can_expand_disks(seen)).await;
+            seen.inspection.can_expand_disks = Box::pin(cluster.can_expand_disks(seen)).await;
         }
     }
 }
@@ -349,11 +349,11 @@ async fn add_server_details(
     );
     if let Some(job) = daily_job {
         let runs = runs_of(seen, job);
-        seen.daily_runs = Some(runs);
+        seen.inspection.daily_runs = Some(runs);
     }
-    seen.rejections = rejections;
-    seen.stalled_learners = stalled;
-    seen.data = data;
+    seen.inspection.rejections = rejections;
+    seen.inspection.stalled_learners = Fact::Known(stalled);
+    seen.inspection.data = Fact::Known(data);
     // A list of many ensembles does not read the Secrets of those whose certificates never expire.
     let is_thorough = depth >= Depth::Diagnostics;
     let is_wanted = is_single
@@ -364,7 +364,7 @@ async fn add_server_details(
     let state = is_wanted.then(|| Box::pin(cluster.security_state(seen, is_thorough, tls)));
     let state = OptionFuture::from(state).await.flatten();
     if state.is_some() {
-        seen.security = state;
+        seen.inspection.security = state;
     }
     if depth >= Depth::Status {
         Box::pin(cluster.add_rejected_secrets(seen, depth >= Depth::Diagnostics)).await;

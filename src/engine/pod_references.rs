@@ -18,6 +18,7 @@ use crate::ensemble::intent::pod_template::references;
 use crate::ensemble::intent::pod_template::references::Lookup;
 use crate::ensemble::intent::pod_template::references::Reference;
 use crate::ensemble::intent::pod_template::references::References;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::error::Error;
 use crate::error::Kind;
@@ -168,7 +169,7 @@ pub(crate) async fn add_to(cluster: &Cluster, seen: &mut Observed) {
     let (mut required, mut cluster) = (of_template(ensemble), cluster.clone());
     required.retain(|it, _| !is_provided(it, None, ensemble));
     cluster.namespace.clone_from(&seen.namespace);
-    seen.references = look_up(&cluster, required).await;
+    seen.inspection.references = Fact::Known(look_up(&cluster, required).await);
 }
 
 /// Omits the plugin's own volumes and variables, whose objects have their own checks and cures.

@@ -30,7 +30,7 @@ const MAX_CHILDREN: u64 = 10_000;
 
 /// Returns `None` if the ensemble is not known to have users.
 pub(super) async fn search(context: &Context<'_>, seen: &Observed) -> Option<OpenUserZnodes> {
-    let secrets = &seen.registered_secrets.as_ref()?.names;
+    let secrets = &seen.inspection.registered_secrets.as_ref()?.names;
     let users = secrets.iter().filter_map(|it| seen.name.user_of_secret(it));
     let users: BTreeSet<String> = users.filter(|it| it != PLUGIN_USER).collect();
     if users.is_empty() {

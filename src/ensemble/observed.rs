@@ -46,57 +46,35 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::PeerService;
 use crate::ensemble::Permission;
-use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::apply_history::History;
 use crate::ensemble::certificate::TrustDomain;
-use crate::ensemble::certificate::client_record::SecretRegistry;
 use crate::ensemble::declaration::AppliedRecord;
-use crate::ensemble::intent::network_policy::Ingress;
-use crate::ensemble::intent::pod_template::references::Lookup;
 use crate::ensemble::intent::tls_stage::TlsStage;
-use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::LastBackup;
-use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 pub(crate) use crate::ensemble::observed::claim::Claim;
-use crate::ensemble::observed::copied_namespace::Leftover;
-use crate::ensemble::observed::data_comparison::Comparison;
 pub(crate) use crate::ensemble::observed::drift::EditScope;
 pub(crate) use crate::ensemble::observed::drift::ExternalEdit;
 pub(crate) use crate::ensemble::observed::drift::Relabelled;
 pub(crate) use crate::ensemble::observed::drift::StrayPod;
-use crate::ensemble::observed::hard_quotas::HardQuotas;
-use crate::ensemble::observed::helper_trials::HelperTrials;
-use crate::ensemble::observed::helper_trials::PodTrial;
-use crate::ensemble::observed::identity::Identity;
-use crate::ensemble::observed::incident::Incident;
-use crate::ensemble::observed::inheritance::Inheritance;
-use crate::ensemble::observed::inspection::AdminReport;
-use crate::ensemble::observed::inspection::OpenUserZnodes;
-use crate::ensemble::observed::inspection::Volumes;
-use crate::ensemble::observed::inspection::Znodes;
+use crate::ensemble::observed::inspection::Inspection;
 pub(crate) use crate::ensemble::observed::known_or_hidden::Fact;
 use crate::ensemble::observed::launch::Launches;
 use crate::ensemble::observed::live_objects::LiveObjects;
 use crate::ensemble::observed::live_objects::OtherBudget;
 use crate::ensemble::observed::live_objects::persistent_volumes::ServerVolume;
-use crate::ensemble::observed::node_candidates::NodeCandidates;
 pub(crate) use crate::ensemble::observed::pod::ContainerExit;
 pub(crate) use crate::ensemble::observed::pod::FailingContainer;
 pub(crate) use crate::ensemble::observed::pod::Pod;
 pub(crate) use crate::ensemble::observed::probe::Monitor;
 pub(crate) use crate::ensemble::observed::probe::Probe;
 pub(crate) use crate::ensemble::observed::probe::ProbeResponse;
-use crate::ensemble::observed::security_state::SecurityState;
-use crate::ensemble::observed::server_metrics::ServerMetrics;
 pub(crate) use crate::ensemble::observed::service_routing::Route;
 pub(crate) use crate::ensemble::observed::third_party::ManagedBy;
 use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::ensemble::observed::user_logins::Revisions;
-use crate::ensemble::observed::user_logins::UserLogin;
-use crate::ensemble::rejection::Rejections;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::suggestion::Suggestion;
 
@@ -136,31 +114,8 @@ pub struct Observed {
     /// The peer Service addresses that are stored for starting servers, or `None` if none are
     /// stored.
     pub(crate) addresses: Fact<Option<BTreeMap<ServerId, String>>>,
-    /// The identity Secret, if it exists. Observed only by `status`.
-    pub(crate) identity: Fact<Option<Identity>>,
-    /// The backup schedule, if there is one. Observed only by `status` and `check`.
-    pub(crate) backups: Fact<Option<Backups>>,
     /// The last scheduled backup.
     pub(crate) last_backup: Option<LastBackup>,
-    /// The reasons for recent evictions of each server's pod, newest last. Observed only by
-    /// `status` and `check`.
-    pub(crate) evictions: Fact<BTreeMap<ServerId, Vec<String>>>,
-    /// Whether the leader committed no write while requests were outstanding. Tested only by
-    /// `status` and `check`.
-    pub(crate) stalled: bool,
-    /// The znodes near the root. Observed only by `check`.
-    pub(crate) znodes: Fact<Znodes>,
-    /// The reports of the AdminServers that responded.
-    pub(crate) admins: Fact<BTreeMap<ServerId, AdminReport>>,
-    /// The disk usage in each server's pod, or `None` if `df` was not run. Observed only by
-    /// `check`.
-    pub(crate) volumes: Option<BTreeMap<ServerId, Volumes>>,
-    /// The zone of each server's node, if it has one. Observed only by `status NAME` and `check`.
-    pub(crate) zones: Fact<BTreeMap<ServerId, String>>,
-    /// The network policies that block traffic between the servers. Observed only by `check`.
-    pub(crate) barriers: Fact<BTreeSet<String>>,
-    /// The effect of the NetworkPolicies on the servers' ingress. Known whenever `barriers` is.
-    pub(crate) ingress: Fact<Ingress>,
     /// External edits to the ensemble's objects.
     pub(crate) foreign: Vec<ExternalEdit>,
     /// Pods that have the ensemble's labels but are not its servers.
@@ -175,68 +130,18 @@ pub struct Observed {
     pub(crate) members: BTreeMap<ServerId, Member>,
     /// The missing permissions, without duplicates: `list persistentvolumeclaims`.
     pub(crate) missing_rights: Vec<Permission>,
-    /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
-    pub(crate) security: Option<Box<SecurityState>>,
-    /// The other Secrets that the identity records, if it could be read.
-    pub(crate) registered_secrets: Option<SecretRegistry>,
-    /// The users by name, including the plugin's own.
-    pub(crate) users: BTreeMap<String, UserLogin>,
     /// The SASL users of each pod template. Observed only if the ensemble has SASL.
     pub(crate) template_users: BTreeMap<ServerId, Revisions>,
     /// What the pods and pod templates of a managed ensemble pass to their servers.
     pub(crate) launches: Launches,
     /// What the steps of a change rely on in the objects of a managed ensemble.
     pub(crate) objects: LiveObjects,
-    /// Why pods have not loaded a TLS Secret, by its name, for each server whose log was read.
-    pub(crate) rejected_secrets: BTreeMap<ServerId, BTreeMap<String, String>>,
-    /// The objects that the pod template requires. Only reports have this.
-    pub(crate) references: Vec<Lookup>,
     /// Observed only if claims are being deleted, or if the quorum was lost with them.
     pub(crate) persistent_volumes: Vec<ServerVolume>,
     /// Whether enough new servers fit to outvote those that are losing their disks.
     pub(crate) rescue_scale_fits: bool,
-    /// The ResourceQuota that has no room for the helper pod of an unfinished restore.
-    pub(crate) restore_quota: Option<String>,
-    /// Whether the ensemble's NetworkPolicy admits only some clients. Observed only without an intent.
-    pub(crate) policy_restricts_clients: bool,
     /// The names of the pods whose server requests no CPU.
     pub(crate) pods_without_cpu: BTreeSet<String>,
-    /// The servers whose disks none of the other suitable nodes can mount, or the reason why that is
-    /// unknown. Only diagnostics have this, and only if the quorum needs a node with several servers.
-    pub(crate) bound_disks: Option<Result<Vec<ServerId>, String>>,
-    /// The helper pod of a restore, with the disk that it mounts. Only reports have this.
-    pub(crate) restore_helper: Option<Box<(ServerId, Pod, Option<Claim>)>>,
-    /// The nodes that each unschedulable server could use.
-    pub(crate) node_candidates: BTreeMap<ServerId, NodeCandidates>,
-    /// How the tree of each serving follower and observer compares with the leader's.
-    pub(crate) data: BTreeMap<ServerId, Comparison>,
-    /// The servers that are behind the leader and do not catch up. Only reports have this.
-    pub(crate) stalled_learners: BTreeSet<ServerId>,
-    /// All metrics of the servers that reported them. Observed only by `check`.
-    pub(crate) metrics: BTreeMap<ServerId, ServerMetrics>,
-    /// What each server logged in the last hour, or `None` if its log could not be read. Observed
-    /// by `check` if a server began to serve in that time, and by `status` during an election.
-    pub(crate) incidents: BTreeMap<ServerId, Option<Vec<Incident>>>,
-    /// The clients that the servers' logs show to be rejected. Only `check` has this.
-    pub(crate) rejections: Option<Rejections>,
-    /// The warning about the login that a third-party server requires. Only `check` has this.
-    pub(crate) ineffective_login: Option<String>,
-    /// Whether each third-party server purges old files, and the total size of its claims, as far as
-    /// they are known. Only `check` has these.
-    pub(crate) purges: BTreeMap<ServerId, bool>,
-    pub(crate) claim_sizes: BTreeMap<ServerId, Quantity>,
-    /// Observed only by `check`, and only if the jobs of a backup schedule need Secrets.
-    pub(crate) schedule_access: Option<ScheduleAccess>,
-    /// Observed only by `check`.
-    pub(crate) helper_trials: Option<HelperTrials>,
-    /// Observed only by `check`, and only if a server serves.
-    pub(crate) next_pod_trial: Option<PodTrial>,
-    /// Observed only by `check`, and only if it could open a session.
-    pub(crate) hard_quotas: Option<HardQuotas>,
-    /// Observed only by `check`, and only if the ensemble has users.
-    pub(crate) open_user_znodes: Option<Box<OpenUserZnodes>>,
-    /// What a finished adoption by or of this ensemble has left. Observed only for reports.
-    pub(crate) inheritance: Option<Box<Inheritance>>,
     /// The inherited Services that the user has declared retired, or not retired.
     pub(crate) retired_services: BTreeMap<String, bool>,
     /// The record of an unfinished update. Earlier releases wrote none.
@@ -245,14 +150,10 @@ pub struct Observed {
     pub(crate) intent_before_update: Option<Box<Ensemble>>,
     /// The record of the last `apply`.
     pub(crate) applied: Option<Box<AppliedRecord>>,
-    /// The runs of the chart's CronJob. Only reports have this.
-    pub(crate) daily_runs: Option<Fact<Option<Backups>>>,
     /// The other namespace that the stored addresses or a CronJob name.
     pub(crate) copied_from: Option<String>,
-    /// What else names that namespace. Only reports have this.
-    pub(crate) leftovers: Vec<Leftover>,
-    /// Whether the StorageClass allows expansion. Observed only if the disks are too small.
-    pub(crate) can_expand_disks: Option<bool>,
+    /// What only reports and the guard fetch. The planners of changes must not read it.
+    pub(crate) inspection: Box<Inspection>,
 }
 
 /// How an ensemble was created.
@@ -394,17 +295,7 @@ impl Observed {
             routes: Fact::Unknown,
             config_maps: Fact::Unknown,
             addresses: Fact::Unknown,
-            identity: Fact::Unknown,
-            backups: Fact::Unknown,
             last_backup: None,
-            evictions: Fact::Unknown,
-            stalled: false,
-            znodes: Fact::Unknown,
-            admins: Fact::Unknown,
-            volumes: None,
-            zones: Fact::Unknown,
-            barriers: Fact::Unknown,
-            ingress: Fact::Unknown,
             foreign: Vec::new(),
             strangers: Vec::new(),
             relabelled: Vec::new(),
@@ -412,44 +303,18 @@ impl Observed {
             disks: BTreeSet::new(),
             members: BTreeMap::new(),
             missing_rights: Vec::new(),
-            security: None,
-            registered_secrets: None,
-            users: BTreeMap::new(),
             template_users: BTreeMap::new(),
             launches: Launches::default(),
             objects: LiveObjects::default(),
-            rejected_secrets: BTreeMap::new(),
-            references: Vec::new(),
             persistent_volumes: Vec::new(),
             rescue_scale_fits: false,
-            restore_quota: None,
-            policy_restricts_clients: false,
             pods_without_cpu: BTreeSet::new(),
-            bound_disks: None,
-            restore_helper: None,
-            node_candidates: BTreeMap::new(),
-            data: BTreeMap::new(),
-            stalled_learners: BTreeSet::new(),
-            metrics: BTreeMap::new(),
-            incidents: BTreeMap::new(),
-            rejections: None,
-            ineffective_login: None,
-            purges: BTreeMap::new(),
-            claim_sizes: BTreeMap::new(),
-            schedule_access: None,
-            helper_trials: None,
-            next_pod_trial: None,
-            hard_quotas: None,
-            open_user_znodes: None,
-            inheritance: None,
             retired_services: BTreeMap::new(),
             update_progress: None,
             intent_before_update: None,
             applied: None,
-            daily_runs: None,
             copied_from: None,
-            leftovers: Vec::new(),
-            can_expand_disks: None,
+            inspection: Box::default(),
         }
     }
 
@@ -497,20 +362,11 @@ impl Observed {
         self.applied_record().map(|it| &it.history)
     }
 
-    /// The certificates and logins, if the ensemble has TLS or SASL and they were observed.
-    pub(crate) fn security_state(&self) -> Option<&SecurityState> {
-        self.security.as_deref()
-    }
-
     /// Whether a TLS server has the script of an earlier release, which neither tests nor normalises
     /// a Secret.
     pub(crate) fn has_earlier_tls_script(&self) -> bool {
         let mut pods = self.members.values().filter_map(|it| it.pod.as_ref());
         pods.any(|it| it.security.tls.is_on() && !it.security.tests_secrets)
-    }
-
-    pub(crate) fn metrics_of(&self, id: ServerId) -> Option<&ServerMetrics> {
-        self.metrics.get(&id)
     }
 
     /// Whether the servers run the Prometheus provider. Without an intent, its quantiles show that.

@@ -20,7 +20,7 @@ const USUAL_TICK_TIME: u64 = 2000;
 const LONGEST_TOLERATED_STALL: u64 = 20_000;
 
 pub(crate) fn incidents(seen: &Observed) -> impl Iterator<Item = (Incident, ServerId)> {
-    let logs = seen.incidents.iter();
+    let logs = seen.inspection.incidents.known_items();
     logs.flat_map(|(id, found)| found.iter().flatten().map(|incident| (*incident, *id)))
 }
 
@@ -92,7 +92,11 @@ pub(super) fn from_logs(seen: &Observed) -> Option<Case> {
             )
         }
         Some((Incident::DiskStall(_) | Incident::Snapshot(_) | Incident::Joined, _)) | None => {
-            let (id, _) = seen.incidents.iter().find(|(_, log)| log.is_none())?;
+            let (id, _) = seen
+                .inspection
+                .incidents
+                .known_items()
+                .find(|(_, log)| log.is_none())?;
             Some(Case::new(format!(
                 "the log of server {id} could not be read (get pods/log)"
             )))

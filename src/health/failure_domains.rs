@@ -20,7 +20,7 @@ pub(crate) enum Domain {
 impl Domain {
     /// Returns the servers of each known node or zone.
     pub(crate) fn servers(self, seen: &Observed) -> BTreeMap<&str, Vec<ServerId>> {
-        match (self, &seen.zones) {
+        match (self, &seen.inspection.zones) {
             (Self::Node, _) => grouped(
                 seen.members
                     .values()
@@ -117,7 +117,7 @@ mod tests {
             member.pod.as_mut().unwrap().node = Some(node.to_owned());
             zones.insert(member.id, node[..1].to_owned());
         }
-        (seen.sealed, seen.zones) = (Fact::Known(true), Fact::Known(zones));
+        (seen.sealed, seen.inspection.zones) = (Fact::Known(true), Fact::Known(zones));
         seen
     }
 

@@ -28,7 +28,7 @@ pub(super) struct MaxBuffer {
 impl MaxBuffer {
     /// Returns the smallest value that a server runs with.
     pub(super) fn of(seen: &Observed) -> Self {
-        let known = match (seen.ensemble(), &seen.admins) {
+        let known = match (seen.ensemble(), &seen.inspection.admins) {
             (Some(_), _) => running::servers(seen)
                 .values()
                 .map(|settings| record_limits(settings).0)
@@ -67,10 +67,10 @@ pub(super) fn list_size(znode: &Znode) -> u64 {
 /// All findings suggest the same command, so running them in sequence never lowers the limit.
 pub(super) fn raise_buffer_command(seen: &Observed) -> Option<String> {
     let mut sizes = Vec::new();
-    if let Fact::Known(znodes) = &seen.znodes {
+    if let Fact::Known(znodes) = &seen.inspection.znodes {
         sizes.extend(znodes.seen.iter().map(|it| it.size.max(list_size(it))));
     }
-    if let Fact::Known(reports) = &seen.admins {
+    if let Fact::Known(reports) = &seen.inspection.admins {
         let reports = reports.values();
         let follows_memory = seen.ensemble()?.reads_more_with_more_memory();
         let ephemeral = |it: &AdminReport| {

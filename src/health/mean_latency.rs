@@ -55,7 +55,7 @@ pub(super) fn measurement(seen: &Observed, select: Selector, limit: u64) -> Opti
 fn latencies(seen: &Observed, select: Selector) -> impl Iterator<Item = (ServerId, Latency)> {
     seen.members
         .keys()
-        .filter_map(move |id| Some((*id, select(seen.metrics_of(*id)?)?)))
+        .filter_map(move |id| Some((*id, select(seen.inspection.metrics.get(id)?)?)))
 }
 
 /// A mean since the start outlasts its cause, so it is only informational.

@@ -94,14 +94,16 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
         }
         _ => {}
     }
-    if rule.sees.contains(&Source::Backups) && seen.backups.is(&None) && !seen.has_backup_schedule()
+    if rule.sees.contains(&Source::Backups)
+        && seen.inspection.backups.is(&None)
+        && !seen.has_backup_schedule()
     {
         return Outcome::Skipped("there is no schedule");
     }
-    if rule.sees.contains(&Source::Zones) && seen.zones.is(&BTreeMap::new()) {
+    if rule.sees.contains(&Source::Zones) && seen.inspection.zones.is(&BTreeMap::new()) {
         return Outcome::Skipped("the servers' nodes are in no zone");
     }
-    if rule.sees.contains(&Source::Volumes) && seen.volumes.is_none() {
+    if rule.sees.contains(&Source::Volumes) && seen.inspection.volumes.is_none() {
         return Outcome::Skipped("add --df to measure it");
     }
     unknown_reason(rule, seen)
@@ -124,10 +126,7 @@ fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
 }
 
 pub(super) fn unavailable_reason(source: Source, seen: &Observed) -> Option<String> {
-    let report = |it: &Member| match &seen.admins {
-        Fact::Known(all) => all.get(&it.id),
-        Fact::Unknown => None,
-    };
+    let report = |it: &Member| seen.inspection.admins.get(&it.id);
     let silent = |is_silent: &dyn Fn(&Member) -> bool, how: &str| {
         let ids = seen.members.values().filter(|it| is_silent(it));
         let ids: Vec<ServerId> = ids.map(|member| member.id).collect();
@@ -145,7 +144,7 @@ pub(super) fn unavailable_reason(source: Source, seen: &Observed) -> Option<Stri
             Some("no server tells the member list".to_owned())
         }
         Source::Latencies => silent(&|it| has_no_latencies(seen, it), "did not report it"),
-        Source::Znodes => match &seen.znodes {
+        Source::Znodes => match &seen.inspection.znodes {
             Fact::Unknown => Some("the znodes could not be looked at".to_owned()),
             Fact::Known(znodes) => incomplete_scan_reason(znodes),
         },
@@ -174,6 +173,7 @@ pub(super) fn unavailable_reason(source: Source, seen: &Observed) -> Option<Stri
             "did not report it",
         ),
         Source::Volumes => seen
+            .inspection
             .volumes
             .iter()
             .flatten()
@@ -181,10 +181,10 @@ pub(super) fn unavailable_reason(source: Source, seen: &Observed) -> Option<Stri
         Source::Digests if seen.has_digest_mismatches() && shared_transaction(seen).is_none() => {
             Some("they tell no digest of the same transaction yet".to_owned())
         }
-        Source::Zones if seen.zones == Fact::Unknown => {
+        Source::Zones if seen.inspection.zones == Fact::Unknown => {
             Some("the nodes could not be looked at (get nodes)".to_owned())
         }
-        Source::Policies if seen.barriers == Fact::Unknown => {
+        Source::Policies if seen.inspection.barriers == Fact::Unknown => {
             Some("the policies could not be read (list networkpolicies)".to_owned())
         }
         Source::TheirServices if seen.maker.as_ref()?.reach.is_none() => {
@@ -201,19 +201,19 @@ pub(super) fn unavailable_reason(source: Source, seen: &Observed) -> Option<Stri
                 &format!("did not answer at port {port}; --admin-port names another"),
             )
         }
-        Source::Events if seen.evictions == Fact::Unknown => {
+        Source::Events if seen.inspection.evictions == Fact::Unknown => {
             Some("events could not be looked at (list events)".to_owned())
         }
         Source::Settled if !is_settled(seen) => {
             Some("the ensemble is not complete, or is being changed".to_owned())
         }
-        Source::Identity if seen.identity == Fact::Unknown => {
+        Source::Identity if seen.inspection.identity == Fact::Unknown => {
             let name = seen.name.identity();
             Some(format!(
                 "Secret {name} could not be looked at (get secrets)"
             ))
         }
-        Source::Backups if seen.backups == Fact::Unknown => {
+        Source::Backups if seen.inspection.backups == Fact::Unknown => {
             let name = seen.name.backup_job();
             Some(format!(
                 "CronJob {name} could not be looked at (get cronjobs)"
@@ -238,7 +238,9 @@ fn has_no_latencies(seen: &Observed, member: &Member) -> bool {
     let monitor = member.answer().and_then(|answer| answer.monitor.as_ref());
     monitor.is_none_or(|monitor| monitor.slow_write.is_none())
         && seen
-            .metrics_of(member.id)
+            .inspection
+            .metrics
+            .get(&member.id)
             .is_none_or(|it| it.write_latency.is_none())
 }
 
@@ -278,7 +280,8 @@ mod tests {
     /// Returns a complete observation of a settled ensemble.
     fn complete_observation() -> Observed {
         let mut seen = fixture::ensemble(3, 3);
-        (seen.sealed, seen.identity) = (Fact::Known(true), Fact::Known(Some(Identity::default())));
+        (seen.sealed, seen.inspection.identity) =
+            (Fact::Known(true), Fact::Known(Some(Identity::default())));
         for member in seen.members.values_mut() {
             let monitor = &mut fixture::response_mut(member).monitor;
             let monitor = monitor.get_or_insert_default();
@@ -290,16 +293,19 @@ mod tests {
                 ..Claim::default()
             });
         }
-        seen.metrics = seen
-            .members
-            .keys()
-            .map(|id| (*id, ServerMetrics::default()))
-            .collect();
-        seen.data = [2, 3]
-            .map(|id| (ServerId::any(id), Comparison::Same))
-            .into();
+        seen.inspection.metrics = Fact::Known(
+            seen.members
+                .keys()
+                .map(|id| (*id, ServerMetrics::default()))
+                .collect(),
+        );
+        seen.inspection.data = Fact::Known(
+            [2, 3]
+                .map(|id| (ServerId::any(id), Comparison::Same))
+                .into(),
+        );
         *fixture::intent_mut(&mut seen) = Ensemble::recommended(seen.name.clone()).protected();
-        seen.rejections = Some(Rejections::default());
+        seen.inspection.rejections = Some(Rejections::default());
         for member in seen.members.values_mut() {
             fixture::response_mut(member).version = Version::of_image(DEFAULT_IMAGE);
         }

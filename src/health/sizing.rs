@@ -46,7 +46,10 @@ pub(crate) fn profile(seen: &Observed) -> DataProfile {
             (measured.is_none() && end.is_out_of_heap())
                 .then(|| settings.effective_heap_mebibytes())
         });
-    let metrics = seen.members.keys().filter_map(|id| seen.metrics_of(*id));
+    let metrics = seen
+        .members
+        .keys()
+        .filter_map(|id| seen.inspection.metrics.get(id));
     DataProfile {
         heap_bytes: measured.unwrap_or(0),
         snapshot_time: seen.forecast().unwrap_or_default().snapshot,

@@ -118,7 +118,8 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
     let is_undecided = seen.is_split() && seen.stale_side().is_none();
     let known = !untold && !is_undecided && (led || verdict != Verdict::Unknown);
     let survives = known && led && verdict != Verdict::NoQuorum && in_sync.is_certain();
-    let stalled = &seen.stalled_learners & &seen.voters_in_sync();
+    let stalled = seen.inspection.stalled_learners.known();
+    let stalled = stalled.map_or_else(BTreeSet::new, |it| it & &seen.voters_in_sync());
     let keeping_up = in_sync.number().saturating_sub(stalled.len());
     let more = match weights {
         Some(weights) => weights.survive(&(&seen.voters_in_sync() - &stalled)),

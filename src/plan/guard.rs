@@ -322,7 +322,7 @@ impl Transition {
             && self.wanted.exports_metrics()
             && seen
                 .serving()
-                .any(|(it, _)| seen.metrics_of(it.id).is_none());
+                .any(|(it, _)| seen.inspection.metrics.get(&it.id).is_none());
         let tree = self.lowers_any(&[Setting::InitLimit]) && seen.tree_size().is_none();
         let all = [
             tree.then_some("the tree"),

@@ -116,7 +116,10 @@ pub(crate) async fn run(context: &Context<'_>, args: CheckArgs) -> Result<Exit, 
         trials
     );
     let mut seen = seen?;
-    (seen.next_pod_trial, seen.helper_trials) = trials.unwrap_or_default();
+    (
+        seen.inspection.next_pod_trial,
+        seen.inspection.helper_trials,
+    ) = trials.unwrap_or_default();
     let (reviewed, mut health) = (review(&seen), assess(&seen));
     let found = reviewed.iter().filter_map(|it| match &it.outcome {
         Outcome::Found(findings) => Some(findings.clone()),

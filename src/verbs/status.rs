@@ -288,7 +288,7 @@ async fn warn_of_missing_permissions(
 
 /// Without this warning, failing backups would look healthy.
 fn warn_of_unread_schedule(context: &Context<'_>, seen: &Observed) {
-    if seen.has_backup_schedule() && seen.backups == Fact::Unknown {
+    if seen.has_backup_schedule() && seen.inspection.backups == Fact::Unknown {
         context.ui.warning(&format!(
             "it is not known whether scheduled backups are made: CronJob {} in namespace {} could \
              not be looked at (get cronjobs)",

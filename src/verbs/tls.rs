@@ -119,9 +119,9 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
     );
     match &args.command {
         TlsCommand::Status(args) => {
-            seen.registered_secrets = context.cluster.secret_registry(name).await.ok();
+            seen.inspection.registered_secrets = context.cluster.secret_registry(name).await.ok();
             Box::pin(context.cluster.add_users(&mut seen, Logins::InDoubt)).await;
-            seen.security = context.cluster.security_state(&seen, true, None).await;
+            seen.inspection.security = context.cluster.security_state(&seen, true, None).await;
             let findings: Vec<Finding> = GROUPS
                 .iter()
                 .filter(|group| group.title == security::TITLE)
@@ -138,7 +138,8 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
             }
             if ensemble.security.stage().is_on()
                 && seen
-                    .security_state()
+                    .inspection
+                    .security()
                     .is_some_and(|it| matches!(it.certificates, Fact::Unknown))
             {
                 context.ui.warning(
@@ -146,7 +147,8 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
                      after a restart",
                 );
             } else if let Some(why) = seen
-                .security_state()
+                .inspection
+                .security()
                 .and_then(|it| it.clients.unknown_reason())
             {
                 context

@@ -217,12 +217,12 @@ async fn list(context: &Context<'_>, name: &EnsembleName, output: &Format) -> Re
     let (mut seen, ensemble) = require_intent(context, name, "list the users of").await?;
     // Unlike the observation, this fails if a Secret cannot be read.
     let names = context.cluster.users(&ensemble).await?.into_keys();
-    seen.registered_secrets = Some(SecretRegistry {
+    seen.inspection.registered_secrets = Some(SecretRegistry {
         names: names.map(|it| name.user_secret(&it)).collect(),
         ..SecretRegistry::default()
     });
     context.cluster.add_users(&mut seen, Logins::All).await;
-    let all = seen.users.iter();
+    let all = seen.inspection.users.known_items();
     let items: Vec<UserView> = all
         .filter(|(user, _)| *user != PLUGIN_USER)
         .map(|(user, login)| view(&seen, user, login))

@@ -296,7 +296,7 @@ impl<'a> Guard<'a> {
         }
         let cluster = self.context.cluster;
         let heirs = cluster.heirs().await;
-        let found = cluster.inheritance_of(seen, &heirs).await;
+        let found = cluster.inheritance_of(seen, &heirs).await.ok().flatten();
         found.map(|it| it.client_services()).unwrap_or_default()
     }
 

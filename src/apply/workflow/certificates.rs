@@ -435,9 +435,10 @@ fn warn_of_authorities(context: &Context<'_>, name: &EnsembleName, stored: &Stor
 /// Records the expiry of the client Secrets in other namespaces that this run may read, for those
 /// that may not. An earlier plugin or a restore may have left no record.
 pub(super) async fn track_other_namespaces(context: &Context<'_>, seen: &Observed) {
-    let registry = seen.registered_secrets.as_ref();
+    let registry = seen.inspection.registered_secrets.as_ref();
     let Some((registry, state)) = registry.zip(
-        seen.security_state()
+        seen.inspection
+            .security()
             .filter(|it| matches!(it.certificates, Fact::Known(_))),
     ) else {
         return;

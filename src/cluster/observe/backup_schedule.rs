@@ -121,12 +121,12 @@ impl Cluster {
 
     /// Adds whether the jobs of a schedule may read their Secrets, if they need any.
     pub(crate) async fn add_schedule_access(&self, seen: &mut Observed) {
-        if (seen.has_backup_schedule() || matches!(seen.backups, Fact::Known(Some(_))))
+        if (seen.has_backup_schedule() || matches!(seen.inspection.backups, Fact::Known(Some(_))))
             && let Some(ensemble) = seen.ensemble()
             && let Some(schedule) = self.existing_schedule(&seen.namespace, ensemble).await
             && !schedule.needed.is_empty()
         {
-            seen.schedule_access = Some(schedule.access(&seen.name));
+            seen.inspection.schedule_access = Some(schedule.access(&seen.name));
         }
     }
 

@@ -7,6 +7,7 @@ use k8s_openapi::api::core::v1::Secret;
 use crate::cluster::Cluster;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::copied_namespace::Leftover;
 use crate::manifest::scheduled_backup_record::schedule_flags;
 use crate::observation::copied_namespace;
@@ -49,18 +50,19 @@ impl Cluster {
         let (maps, secrets) = (maps.iter().flatten(), secrets.iter().flatten());
         let dashboards = dashboards.iter().flatten();
         let failed = requests.into_iter().filter(|(_, has_failed)| *has_failed);
-        seen.leftovers = maps
-            .filter_map(|it| copied_namespace::connection_map(it, &original))
-            .chain(secrets.filter_map(|it| copied_namespace::connection_secret(it, &original)))
-            .chain(
-                backup
-                    .as_ref()
-                    .and_then(schedule_flags)
-                    .map(Leftover::Schedule),
-            )
-            .chain(apply.map(|_| Leftover::DailyApply))
-            .chain(dashboards.filter_map(|it| copied_namespace::monitoring(it, &name)))
-            .chain(failed.map(|(request, _)| Leftover::Unknown(request)))
-            .collect();
+        seen.inspection.leftovers = Fact::Known(
+            maps.filter_map(|it| copied_namespace::connection_map(it, &original))
+                .chain(secrets.filter_map(|it| copied_namespace::connection_secret(it, &original)))
+                .chain(
+                    backup
+                        .as_ref()
+                        .and_then(schedule_flags)
+                        .map(Leftover::Schedule),
+                )
+                .chain(apply.map(|_| Leftover::DailyApply))
+                .chain(dashboards.filter_map(|it| copied_namespace::monitoring(it, &name)))
+                .chain(failed.map(|(request, _)| Leftover::Unknown(request)))
+                .collect(),
+        );
     }
 }

@@ -39,8 +39,8 @@ pub(crate) struct FetchedIdentity {
 
 impl FetchedIdentity {
     pub(crate) fn add_to(self, seen: &mut Observed) {
-        seen.identity = self.identity;
-        seen.registered_secrets = self.registered;
+        seen.inspection.identity = self.identity;
+        seen.inspection.registered_secrets = self.registered;
     }
 }
 
@@ -94,21 +94,21 @@ impl Cluster {
             self.identity(&first.namespace, &first.name)
                 .await
                 .add_to(first);
-            asks = first.identity != Fact::Unknown;
+            asks = first.inspection.identity != Fact::Unknown;
         }
         let each = stream::iter(ours).for_each_concurrent(CONCURRENCY, |seen| async move {
             let key = (seen.namespace.clone(), seen.name.identity());
             if let Some(known) = listed.and_then(|it| it.0.get(&key)) {
                 known.clone().add_to(seen);
-            } else if asks && seen.identity == Fact::Unknown {
+            } else if asks && seen.inspection.identity == Fact::Unknown {
                 self.identity(&seen.namespace, &seen.name)
                     .await
                     .add_to(seen);
             }
-            seen.evictions = self.evictions(seen).await;
+            seen.inspection.evictions = self.evictions(seen).await;
             if seen.has_backup_schedule() {
                 let job = self.cron_job_of(seen, EnsembleName::backup_job).await;
-                seen.backups = runs_of(seen, job);
+                seen.inspection.backups = runs_of(seen, job);
             }
         });
         each.await;

@@ -17,6 +17,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::adoption::ADOPTED_BY;
 use crate::ensemble::intent::labels;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::inheritance::Inheritance;
 use crate::ensemble::store;
@@ -56,21 +57,23 @@ impl Cluster {
         let each = futures::stream::iter(all).for_each_concurrent(
             DIAGNOSIS_CONCURRENCY,
             |seen| async move {
-                if let Some(mut found) = Box::pin(self.inheritance_of(seen, heirs)).await {
-                    found.notes.retain(|_| is_check);
-                    seen.inheritance = Some(Box::new(found));
+                if let Ok(mut found) = Box::pin(self.inheritance_of(seen, heirs)).await {
+                    if let Some(found) = &mut found {
+                        found.notes.retain(|_| is_check);
+                    }
+                    seen.inspection.inheritance = Fact::Known(found.map(Box::new));
                 }
             },
         );
         each.await;
     }
 
-    /// Returns the inheritance of an adopter or a source, if it has one that could be read.
+    /// Returns the inheritance of an adopter or a source, if it has one.
     pub(crate) async fn inheritance_of(
         &self,
         seen: &Observed,
         heirs: &Heirs,
-    ) -> Option<Inheritance> {
+    ) -> Result<Option<Inheritance>, Fault> {
         let cluster = Self {
             namespace: seen.namespace.clone(),
             ..self.clone()
@@ -78,19 +81,16 @@ impl Cluster {
         if let Some(ensemble) = seen.ensemble() {
             return cluster
                 .inheritance(ensemble, &seen.retired_services, heirs)
-                .await
-                .ok()?;
+                .await;
         }
         if seen.is_managed() || heirs.iter().all(|(it, _)| *it != seen.namespace) {
-            return None;
+            return Ok(None);
         }
-        let all = cluster
-            .inheritances_from(seen.name.as_str(), heirs)
-            .await
-            .ok()?;
-        all.into_iter()
+        let all = cluster.inheritances_from(seen.name.as_str(), heirs).await?;
+        Ok(all
+            .into_iter()
             .map(|(_, it)| it)
-            .find(|it| it.is_source_started || !it.routes.is_empty())
+            .find(|it| it.is_source_started || !it.routes.is_empty()))
     }
 
     /// Returns the stored intent and the inheritance of each ensemble that has adopted `source`.

@@ -1,6 +1,8 @@
 //! Finds the nodes that can mount the disks of unschedulable pods, because the scheduler only
 //! counts nodes. No printed Role may read nodes or volumes, so those are optional.
 
+use std::collections::BTreeMap;
+
 use k8s_openapi::api::core::v1::Node;
 use k8s_openapi::api::core::v1::PersistentVolume;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
@@ -10,9 +12,11 @@ use kube::ResourceExt as _;
 use kube::api::ListParams;
 
 use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::node_candidates::NodeCandidates;
 use crate::ensemble::observed::node_candidates::NodeState;
 use crate::manifest::restore_pods_and_claims::swap_pod;
@@ -25,11 +29,12 @@ const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 impl Cluster {
     pub(crate) async fn add_node_candidates(&self, seen: &mut Observed) {
         let helper = self.restore_helper(seen).await;
-        seen.restore_helper = helper
-            .clone()
-            .and_then(|it| Some((it.id, it.pod?, it.claim)))
-            .map(Box::new);
-        seen.restore_quota = self.quota_against_helper(seen, helper.is_some()).await;
+        seen.inspection.restore_helper = helper.as_ref().map_or(Fact::Unknown, |helper| {
+            let parts = |it: Member| Some(Box::new((it.id, it.pod?, it.claim)));
+            Fact::Known(helper.clone().and_then(parts))
+        });
+        let helper = helper.unwrap_or_default();
+        seen.inspection.restore_quota = self.quota_against_helper(seen, helper.is_some()).await;
         let pending = seen
             .members
             .values()
@@ -43,6 +48,7 @@ impl Cluster {
             futures::join!(self.list_all::<PersistentVolumeClaim>(), self.all_nodes());
         let Ok(claims) = claims else { return };
         let volumes = Api::<PersistentVolume>::all(self.client.clone());
+        let mut all = BTreeMap::new();
         for id in pending {
             let claim = claims.iter().find(|it| it.name_any() == seen.disk_name(id));
             let volume = match claim.and_then(|it| it.spec.as_ref()?.volume_name.as_ref()) {
@@ -54,38 +60,55 @@ impl Cluster {
                 near.map(state).collect()
             });
             let selected = claim.and_then(|it| it.annotations().get(SELECTED_NODE).cloned());
-            let all = &mut seen.node_candidates;
             all.insert(id, NodeCandidates { selected, nodes });
         }
+        seen.inspection.node_candidates = Fact::Known(all);
     }
 
     /// Returns a quota that has no room for the next helper pod, although the servers have stopped.
-    async fn quota_against_helper(&self, seen: &Observed, has_helper: bool) -> Option<String> {
-        seen.change.as_ref().filter(|it| {
+    async fn quota_against_helper(
+        &self,
+        seen: &Observed,
+        has_helper: bool,
+    ) -> Fact<Option<String>> {
+        let is_waiting = seen.change.as_ref().is_some_and(|it| {
             it.aim.verb.reseeds_data() && it.seeded.is_none() && seen.members.is_empty()
-        })?;
-        let new = quota_room::pod_usage(&swap_pod(seen.ensemble()?, "")?);
+        });
+        let ensemble = seen.ensemble().filter(|_| is_waiting);
+        let Some(pod) = ensemble.and_then(|it| swap_pod(it, "")) else {
+            return Fact::Known(None);
+        };
+        let new = quota_room::pod_usage(&pod);
         let old = [if has_helper {
             new.clone()
         } else {
             quota_room::Usage::new()
         }];
-        let limits = quota_room::limits(self.list_all().await.ok()?);
-        Some(
-            limits
-                .into_iter()
-                .find(|it| it.shortfall(&old, &new).is_some())?
-                .quota,
-        )
+        self.list_all().await.map_or(Fact::Unknown, |quotas| {
+            let mut limits = quota_room::limits(quotas).into_iter();
+            let full = limits.find(|it| it.shortfall(&old, &new).is_some());
+            Fact::Known(full.map(|it| it.quota))
+        })
     }
 
-    async fn restore_helper(&self, seen: &Observed) -> Option<Member> {
-        seen.change
+    async fn restore_helper(&self, seen: &Observed) -> Result<Option<Member>, Fault> {
+        if !seen
+            .change
             .as_ref()
-            .filter(|it| it.aim.verb.reseeds_data())?;
+            .is_some_and(|it| it.aim.verb.reseeds_data())
+        {
+            return Ok(None);
+        }
         let named =
             ListParams::default().fields(&format!("metadata.name={}", seen.name.restore_pod()));
-        let pod = self.api::<Pod>().list(&named).await.ok()?.items.pop()?;
+        Ok(match self.api::<Pod>().list(&named).await?.items.pop() {
+            Some(pod) => self.as_member(seen, pod).await,
+            None => None,
+        })
+    }
+
+    /// Describes a helper pod as the server whose disk it mounts.
+    async fn as_member(&self, seen: &Observed, pod: Pod) -> Option<Member> {
         let disk = pod.spec.as_ref()?.volumes.as_ref()?.first()?;
         let name = &disk.persistent_volume_claim.as_ref()?.claim_name;
         let mut helper = Member::new(seen.name.server_of("PersistentVolumeClaim", name)?);

@@ -223,7 +223,7 @@ impl Cluster {
         let secrets = OptionFuture::from(has_tls.then(secrets)).await;
         let certificates = secrets.flatten().map(|it| it.certificates(ensemble));
         let early = prefetched.map(|it| &it.handshakes);
-        let registered = seen.registered_secrets.as_ref();
+        let registered = seen.inspection.registered_secrets.as_ref();
         let clients = || Box::pin(self.client_secrets(&seen.namespace, &seen.name, registered));
         // Only a certificate that is renewed can be outdated on a server whose Secret looks right.
         let has_clients = ensemble.security.tls.is_on();

@@ -12,6 +12,7 @@ use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::voter_count;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::ProbeResponse;
 use crate::zookeeper::error::SessionError;
@@ -23,7 +24,7 @@ impl Cluster {
     /// Records for each ensemble whether its leader is stalled.
     pub(crate) async fn add_stalled(&self, all: &mut [Observed]) {
         let each = stream::iter(all).for_each_concurrent(CONCURRENCY, |seen| async {
-            seen.stalled = Box::pin(self.is_stalled(seen)).await;
+            seen.inspection.stalled = Fact::Known(Box::pin(self.is_stalled(seen)).await);
         });
         each.await;
     }

@@ -58,7 +58,7 @@ impl Cluster {
         let Some(ensemble) = seen.ensemble() else {
             return;
         };
-        let registered = seen.registered_secrets.as_ref();
+        let registered = seen.inspection.registered_secrets.as_ref();
         let registered = registered.into_iter().flat_map(|it| &it.names);
         let mut names: BTreeSet<String> = registered
             .filter_map(|it| seen.name.user_of_secret(it))
@@ -73,7 +73,7 @@ impl Cluster {
         let each = stream::iter(names)
             .map(|user| self.observe_user(seen, ensemble, identity.as_ref(), user, logins));
         let users = each.buffered(CONCURRENCY).collect().await;
-        seen.users = users;
+        seen.inspection.users = Fact::Known(users);
     }
 
     async fn observe_user(

@@ -5,6 +5,9 @@ use crate::ensemble::Membership;
 use crate::ensemble::Mode;
 use crate::ensemble::Version;
 use crate::ensemble::Zxid;
+use crate::ensemble::observed::inspection::AdminReport;
+use crate::ensemble::observed::inspection::Inspection;
+use crate::ensemble::observed::inspection::Znodes;
 
 /// An ensemble of `size` servers of which the first `serving` serve; server 1 leads if they are a majority.
 pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
@@ -69,20 +72,34 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
             (1..=size).map(|n| (id(n), format!("10.0.0.{n}"))).collect(),
         )),
         disks: (1..=size).map(id).collect(),
-        zones: Fact::Known((1..=size).map(|n| (id(n), format!("z{n}"))).collect()),
-        barriers: Fact::Known(BTreeSet::new()),
-        backups: Fact::Known(None),
-        evictions: Fact::Known(BTreeMap::new()),
-        znodes: Fact::Known(Znodes::default()),
-        admins: Fact::Known(
-            (1..=serving)
-                .map(|number| (id(number), told.clone()))
-                .collect(),
-        ),
+        inspection: Box::new(Inspection {
+            zones: Fact::Known((1..=size).map(|n| (id(n), format!("z{n}"))).collect()),
+            barriers: Fact::Known(BTreeSet::new()),
+            backups: Fact::Known(None),
+            evictions: Fact::Known(BTreeMap::new()),
+            znodes: Fact::Known(Znodes::default()),
+            admins: Fact::Known(
+                (1..=serving)
+                    .map(|number| (id(number), told.clone()))
+                    .collect(),
+            ),
+            ..Inspection::default()
+        }),
         remembered: true,
         members: (1..=size).map(member).collect(),
         ..Observed::new("zk".parse().unwrap(), "default".to_owned(), 1_000)
     }
+}
+
+/// Returns the value of a fact, which becomes known and empty if it was unknown.
+pub(crate) fn known_mut<T: Default>(fact: &mut Fact<T>) -> &mut T {
+    if fact.known().is_none() {
+        *fact = Fact::Known(T::default());
+    }
+    let Fact::Known(value) = fact else {
+        unreachable!()
+    };
+    value
 }
 
 /// Turns the fixture into a manually created ensemble, without an intent or managed StatefulSets.

@@ -1,9 +1,130 @@
-//! The results of a detailed inspection: the znodes near the root, disk usage and AdminServer
-//! reports.
+//! The facts that cost extra requests, which only reports and the guard fetch.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
+use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
+use crate::ensemble::certificate::client_record::SecretRegistry;
+use crate::ensemble::intent::network_policy::Ingress;
+use crate::ensemble::intent::pod_template::references::Lookup;
+use crate::ensemble::observed::backup_schedule::Backups;
+use crate::ensemble::observed::backup_schedule::ScheduleAccess;
+use crate::ensemble::observed::claim::Claim;
+use crate::ensemble::observed::copied_namespace::Leftover;
+use crate::ensemble::observed::data_comparison::Comparison;
+use crate::ensemble::observed::hard_quotas::HardQuotas;
+use crate::ensemble::observed::helper_trials::HelperTrials;
+use crate::ensemble::observed::helper_trials::PodTrial;
+use crate::ensemble::observed::identity::Identity;
+use crate::ensemble::observed::incident::Incident;
+use crate::ensemble::observed::inheritance::Inheritance;
+use crate::ensemble::observed::known_or_hidden::Fact;
+use crate::ensemble::observed::node_candidates::NodeCandidates;
+use crate::ensemble::observed::pod::Pod;
+use crate::ensemble::observed::security_state::SecurityState;
+use crate::ensemble::observed::server_metrics::ServerMetrics;
+use crate::ensemble::observed::user_logins::UserLogin;
+use crate::ensemble::rejection::Rejections;
+
+/// The part of an observation that only reports and the guard fetch.
+///
+/// `Fact::Unknown` and an outer `None` mean that a fact was not fetched or could not be read, never
+/// that all is well. `engine::observation_for_reports::Depth` says what each report fetches, and
+/// `workflow::guard` fetches what a change needs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Inspection {
+    /// The identity Secret, if it exists.
+    pub(crate) identity: Fact<Option<Identity>>,
+    /// The other Secrets that the identity records.
+    pub(crate) registered_secrets: Option<SecretRegistry>,
+    /// The certificates. Fetched only if the ensemble has TLS or SASL.
+    pub(crate) security: Option<Box<SecurityState>>,
+    /// Why pods have not loaded a TLS Secret, by its name, for each server whose log was read.
+    pub(crate) rejected_secrets: Fact<BTreeMap<ServerId, BTreeMap<String, String>>>,
+    /// The users by name, including the plugin's own.
+    pub(crate) users: Fact<BTreeMap<String, UserLogin>>,
+    /// The objects that the pod template requires.
+    pub(crate) references: Fact<Vec<Lookup>>,
+
+    /// Whether the leader committed no write while requests were outstanding.
+    pub(crate) stalled: Fact<bool>,
+    /// The servers that are behind the leader and do not catch up.
+    pub(crate) stalled_learners: Fact<BTreeSet<ServerId>>,
+    /// How the tree of each serving follower and observer compares with the leader's.
+    pub(crate) data: Fact<BTreeMap<ServerId, Comparison>>,
+    /// All metrics of the servers that reported them.
+    pub(crate) metrics: Fact<BTreeMap<ServerId, ServerMetrics>>,
+    /// The reports of the AdminServers that responded.
+    pub(crate) admins: Fact<BTreeMap<ServerId, AdminReport>>,
+    /// What each server logged in the last hour, or `None` if its log could not be read. Fetched only
+    /// if a server has not served for that long.
+    pub(crate) incidents: Fact<BTreeMap<ServerId, Option<Vec<Incident>>>>,
+    /// The clients that the servers' logs show to be rejected.
+    pub(crate) rejections: Option<Rejections>,
+
+    /// The znodes near the root.
+    pub(crate) znodes: Fact<Znodes>,
+    pub(crate) hard_quotas: Option<HardQuotas>,
+    /// Fetched only if the ensemble is known to have users.
+    pub(crate) open_user_znodes: Option<Box<OpenUserZnodes>>,
+
+    /// The disk usage in each server's pod.
+    pub(crate) volumes: Option<BTreeMap<ServerId, Volumes>>,
+    /// Whether the StorageClass allows expansion. Fetched only if the disks may be too small.
+    pub(crate) can_expand_disks: Option<bool>,
+    /// The servers whose disks none of the other suitable nodes can mount, or the reason why that is
+    /// unknown. Fetched only if the quorum needs a node with several servers.
+    pub(crate) bound_disks: Option<Result<Vec<ServerId>, String>>,
+    /// The zone of each server's node, if it has one.
+    pub(crate) zones: Fact<BTreeMap<ServerId, String>>,
+    /// The nodes that each unschedulable server could use.
+    pub(crate) node_candidates: Fact<BTreeMap<ServerId, NodeCandidates>>,
+    /// The reasons for recent evictions of each server's pod, newest last.
+    pub(crate) evictions: Fact<BTreeMap<ServerId, Vec<String>>>,
+    /// Fetched only if a server serves.
+    pub(crate) next_pod_trial: Option<PodTrial>,
+
+    /// The network policies that block traffic between the servers.
+    pub(crate) barriers: Fact<BTreeSet<String>>,
+    /// The effect of the NetworkPolicies on the servers' ingress. Known whenever `barriers` is.
+    pub(crate) ingress: Fact<Ingress>,
+    /// Whether the ensemble's NetworkPolicy admits only some clients. Fetched only without an intent.
+    pub(crate) policy_restricts_clients: Fact<bool>,
+
+    /// The backup schedule, if there is one.
+    pub(crate) backups: Fact<Option<Backups>>,
+    /// Fetched only if the jobs of a backup schedule need Secrets.
+    pub(crate) schedule_access: Option<ScheduleAccess>,
+    pub(crate) helper_trials: Option<HelperTrials>,
+    /// The helper pod of an unfinished restore, if there is one, with the disk that it mounts.
+    pub(crate) restore_helper: Fact<Option<Box<RestoreHelper>>>,
+    /// The ResourceQuota that has no room for that pod, if there is one.
+    pub(crate) restore_quota: Fact<Option<String>>,
+    /// The runs of the chart's CronJob, which are unknown if the request failed.
+    pub(crate) daily_runs: Option<Fact<Option<Backups>>>,
+
+    /// What a finished adoption by or of this ensemble has left, if anything.
+    pub(crate) inheritance: Fact<Option<Box<Inheritance>>>,
+    /// What still names the namespace of which this one is a copy. Fetched only in a copy.
+    pub(crate) leftovers: Fact<Vec<Leftover>>,
+
+    /// The warning about the login that a third-party server requires, if there is one.
+    pub(crate) ineffective_login: Fact<Option<String>>,
+    /// Whether each third-party server purges old files, as far as that is known.
+    pub(crate) purges: Fact<BTreeMap<ServerId, bool>>,
+    /// The total size of each third-party server's claims, as far as it is known.
+    pub(crate) claim_sizes: Fact<BTreeMap<ServerId, Quantity>>,
+}
+
+impl Inspection {
+    pub(crate) fn security(&self) -> Option<&SecurityState> {
+        self.security.as_deref()
+    }
+}
+
+type RestoreHelper = (ServerId, Pod, Option<Claim>);
 
 /// The root znode, its children and its grandchildren.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -20,7 +20,10 @@ impl Observed {
     /// Returns `None` if no server reports the size of its tree, as is the case without a leader.
     /// The servers' timings count only if their metrics were observed.
     pub(crate) fn forecast(&self) -> Option<Forecast> {
-        let metrics = self.members.keys().filter_map(|id| self.metrics_of(*id));
+        let metrics = self
+            .members
+            .keys()
+            .filter_map(|id| self.inspection.metrics.get(id));
         let timings: Vec<Timings> = metrics.map(|it| it.timings).collect();
         Some(Forecast::new(self.tree_size()?, &timings))
     }

@@ -18,7 +18,7 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 pub(crate) fn reports(seen: &Observed) -> impl Iterator<Item = (ServerId, &AdminReport)> {
-    let known = match &seen.admins {
+    let known = match &seen.inspection.admins {
         Fact::Known(reports) => Some(reports),
         Fact::Unknown => None,
     };
@@ -146,7 +146,7 @@ mod tests {
     fn reporting<const N: usize>(reports: [AdminReport; N]) -> Observed {
         let mut seen = fixture::ensemble(3, 3);
         let ids = [1, 2, 3].map(ServerId::any);
-        seen.admins = Fact::Known(ids.into_iter().zip(reports).collect());
+        seen.inspection.admins = Fact::Known(ids.into_iter().zip(reports).collect());
         seen
     }
 

@@ -101,7 +101,7 @@ fn adopted_source(seen: &Observed) -> Option<Case> {
 }
 
 fn inheritance(seen: &Observed) -> Option<&Inheritance> {
-    seen.inheritance.as_deref()
+    seen.inspection.inheritance.known()?.as_deref()
 }
 
 /// Returns the clause that keeps a user from taking over a new ensemble with the source's names.

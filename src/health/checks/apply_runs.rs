@@ -27,7 +27,7 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
     applies: |_, seen| seen.applied_record().is_some(),
     unknown_reason: |rule, seen| {
         let has_chart = seen.apply_history()?.current_release().is_some();
-        let is_unread = seen.daily_runs == Some(Fact::Unknown);
+        let is_unread = seen.inspection.daily_runs == Some(Fact::Unknown);
         (rule.id == FAILED_APPLY.id && has_chart && is_unread).then(|| {
             format!(
                 "CronJob {} could not be read (get cronjobs)",
@@ -46,7 +46,7 @@ pub(crate) const FAILED_APPLY: Rule = Rule {
 };
 
 fn failed_apply(seen: &Observed) -> Vec<Case> {
-    let runs = seen.daily_runs.as_ref();
+    let runs = seen.inspection.daily_runs.as_ref();
     let Some((mut history, runs)) = seen.apply_history().cloned().zip(runs) else {
         return Vec::new();
     };
@@ -94,7 +94,7 @@ fn last_failure(seen: &Observed, history: &History) -> Option<Case> {
 /// Finds a daily run that has recorded no result, such as one whose pod never started.
 fn missed_run(seen: &Observed, history: &History) -> Option<Case> {
     let job = seen.name.apply_job();
-    match *seen.daily_runs.as_ref()? {
+    match *seen.inspection.daily_runs.as_ref()? {
         Fact::Known(Some(mut runs)) => {
             runs.made = runs.made.max(history.last_success);
             let is_recent = runs.made.is_some_and(|it| seen.now < it + 2 * DAY);
@@ -164,7 +164,7 @@ mod tests {
     #[test]
     fn a_resolved_failure_is_forgotten_after_a_week_but_removed_backups_are_not() {
         let mut seen = fixture::ensemble(3, 3);
-        seen.daily_runs = Some(Fact::Known(None));
+        seen.inspection.daily_runs = Some(Fact::Known(None));
         let history = &mut seen.applied.get_or_insert_default().history;
         history.record_failure(Failure {
             message: "why".to_owned(),

@@ -28,7 +28,7 @@ pub(crate) const LATE_BACKUP: Rule = Rule {
 
 /// Reports a scheduled backup that failed, or has not finished an hour after it was due.
 fn late_backup(seen: &Observed) -> Vec<Case> {
-    if seen.backups.is(&None) && seen.has_backup_schedule() {
+    if seen.inspection.backups.is(&None) && seen.has_backup_schedule() {
         let (name, job) = (&seen.name, seen.name.backup_job());
         let what = format!(
             "CronJob {job} is missing, so no backups are made: run `backup --schedule` again, or end the schedule"
@@ -36,7 +36,7 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
         let end = command!("kubectl zk backup {} --schedule none", name);
         return vec![Case::new(what).with_fix(in_namespace(seen, &end))];
     }
-    let Fact::Known(Some(backups)) = seen.backups else {
+    let Fact::Known(Some(backups)) = seen.inspection.backups else {
         return Vec::new();
     };
     if backups.suspended {
@@ -74,7 +74,7 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn schedule_access(seen: &Observed) -> Option<&ScheduleAccess> {
-    seen.schedule_access.as_ref()
+    seen.inspection.schedule_access.as_ref()
 }
 
 /// Reports a schedule whose next job will be denied a Secret.
@@ -106,14 +106,14 @@ pub(super) const HELPER_PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn helper_trials(seen: &Observed) -> Option<&HelperTrials> {
-    seen.helper_trials.as_ref()
+    seen.inspection.helper_trials.as_ref()
 }
 
 fn refused_helper(seen: &Observed) -> Vec<Case> {
     let Some(trials) = helper_trials(seen) else {
         return Vec::new();
     };
-    let is_running = matches!(seen.backups, Fact::Known(Some(runs)) if runs.active);
+    let is_running = matches!(seen.inspection.backups, Fact::Known(Some(runs)) if runs.active);
     let backup = trials.backup_problem().map(Case::new).map(|case| {
         match (&trials.backup, &trials.schedule_flags) {
             (_, None) => case.with_severity(Severity::Info),
@@ -155,7 +155,7 @@ mod tests {
     fn of(backups: Backups) -> Vec<String> {
         let mut seen = fixture::ensemble(3, 3);
         seen.now = 10 * DAY;
-        seen.backups = Fact::Known(Some(backups));
+        seen.inspection.backups = Fact::Known(Some(backups));
         finding_lines(&LATE_BACKUP, &seen)
     }
 
@@ -172,7 +172,7 @@ mod tests {
     #[test]
     fn a_denied_secret_is_reported_with_the_whole_command() {
         let mut seen = fixture::ensemble(3, 3);
-        seen.schedule_access = Some(ScheduleAccess {
+        seen.inspection.schedule_access = Some(ScheduleAccess {
             is_outdated: false,
             flags: Some(
                 ["--schedule", "0 3 * * *", "--keep=30"]
@@ -246,7 +246,7 @@ mod tests {
     fn a_full_quota_stops_a_backup_but_no_restore() {
         let mut seen = fixture::ensemble(3, 3);
         let full = PodTrial::NoRoom("exceeded quota".to_owned());
-        seen.helper_trials = Some(HelperTrials {
+        seen.inspection.helper_trials = Some(HelperTrials {
             restore: full.clone(),
             backup: full,
             schedule_flags: None,

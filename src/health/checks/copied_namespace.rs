@@ -29,7 +29,7 @@ fn original(seen: &Observed) -> Option<&str> {
 }
 
 fn leftovers(seen: &Observed) -> Vec<Case> {
-    let all = seen.leftovers.iter();
+    let all = seen.inspection.leftovers.known_items();
     all.filter_map(|it| Some(case(seen, original(seen)?, it)))
         .collect()
 }
@@ -91,6 +91,7 @@ fn case(seen: &Observed, original: &str, leftover: &Leftover) -> Case {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::finding_lines;
 
@@ -99,7 +100,7 @@ mod tests {
         let mut seen = fixture::ensemble(3, 3);
         let flags = ["--schedule", "@daily", "--to=pvc/b"].map(str::to_owned);
         seen.copied_from = Some("prod".to_owned());
-        seen.leftovers = vec![Leftover::Schedule(flags.into())];
+        seen.inspection.leftovers = Fact::Known(vec![Leftover::Schedule(flags.into())]);
         assert_eq!(
             finding_lines(&COPIED_NAMESPACE, &seen),
             [

@@ -129,7 +129,10 @@ impl Forecast {
 
     fn with_transactions(seen: &Observed, transactions: u128) -> Option<Self> {
         let (leader, answer) = seen.leader()?;
-        let (writes, monitor) = (seen.metrics_of(leader.id)?.writes, answer.monitor.as_ref()?);
+        let (writes, monitor) = (
+            seen.inspection.metrics.get(&leader.id)?.writes,
+            answer.monitor.as_ref()?,
+        );
         let retention = Retention::of(seen.ensemble()?)?;
         let window = u128::from(monitor.uptime? / 1000).max(MIN_WINDOW_SECONDS);
         // Some transactions, such as those of sessions, change no znode.
@@ -249,7 +252,7 @@ fn advice(seen: &Observed) -> (&'static str, Option<String>) {
     let update = |consent: Option<Consent>| {
         update_advice(seen, STORAGE.set(format!("{size}Gi")).with(consent))
     };
-    match seen.can_expand_disks {
+    match seen.inspection.can_expand_disks {
         Some(true) => ("", update(None)),
         _ if has_room => (
             "; the file systems have more room than the claims request",
@@ -309,6 +312,7 @@ fn capacity(seen: &Observed, member: &Member) -> Option<u128> {
 
 fn measured_room(seen: &Observed, member: &Member) -> Option<u128> {
     let volumes = seen
+        .inspection
         .volumes
         .as_ref()
         .and_then(|it| it.get(&member.id)?.as_ref().ok());
@@ -330,6 +334,7 @@ mod tests {
     use super::*;
     use crate::ensemble::Zxid;
     use crate::ensemble::observed::Claim;
+    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::Monitor;
     use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::fixture;
@@ -359,7 +364,7 @@ mod tests {
             },
             ..ServerMetrics::default()
         };
-        seen.metrics = [(ServerId::any(1), metrics)].into();
+        seen.inspection.metrics = Fact::Known([(ServerId::any(1), metrics)].into());
         seen
     }
 
@@ -370,7 +375,7 @@ mod tests {
             ..Volume::default()
         };
         let ids = seen.members.keys();
-        seen.volumes = Some(ids.map(|id| (*id, Ok(vec![volume.clone()]))).collect());
+        seen.inspection.volumes = Some(ids.map(|id| (*id, Ok(vec![volume.clone()]))).collect());
     }
 
     #[test]
@@ -433,14 +438,14 @@ mod tests {
     fn the_fix_suits_the_storage_class() {
         assert!(finding_lines(&DISK_PEAK, &loaded(1622, 0)).is_empty());
         let mut seen = loaded(1623, 0);
-        seen.can_expand_disks = Some(true);
+        seen.inspection.can_expand_disks = Some(true);
         assert_eq!(
             finding_lines(&DISK_PEAK, &seen),
             [
                 "disk-peak: at the mean write rate, the files between two purges will take about 6556Mi of 8192Mi: 4 snapshots of 1623Mi and 64Mi of logs [kubectl zk update zk --storage 10Gi -n default]"
             ]
         );
-        seen.can_expand_disks = Some(false);
+        seen.inspection.can_expand_disks = Some(false);
         assert!(finding_lines(&DISK_PEAK, &seen)[0].ends_with("10Gi --replace-disks -n default]"));
         fixture::intent_mut(&mut seen).replicas = 2.try_into().unwrap();
         assert!(finding_lines(&DISK_PEAK, &seen)[0].ends_with("scale zk --replicas 3 -n default]"));
@@ -484,7 +489,7 @@ mod tests {
             for (available, replaces) in [(1 << 40, false), (7 << 30, true)] {
                 let mut seen = loaded(1900, 0);
                 measure(&mut seen, available);
-                seen.can_expand_disks = can_expand;
+                seen.inspection.can_expand_disks = can_expand;
                 let said = finding_lines(&DISK_PEAK, &seen).concat();
                 assert_eq!(said.contains("--replace-disks"), replaces, "{said}");
             }

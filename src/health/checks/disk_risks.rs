@@ -24,7 +24,7 @@ pub(super) const DISKS_ON_ONE_NODE: Rule = Rule {
 
 pub(super) const NODE_PRECONDITIONS: Preconditions = Preconditions {
     applies: |_, seen| !crowded_nodes(seen).is_empty(),
-    unknown_reason: |_, seen| match &seen.bound_disks {
+    unknown_reason: |_, seen| match &seen.inspection.bound_disks {
         Some(bound) => bound.as_ref().err().cloned(),
         None => Some(
             "the nodes are compared only for a managed ensemble in the current namespace"
@@ -35,7 +35,7 @@ pub(super) const NODE_PRECONDITIONS: Preconditions = Preconditions {
 
 fn disks_on_one_node(seen: &Observed) -> Vec<Case> {
     let case = |(node, crowd): (&str, Vec<ServerId>)| {
-        let mut bound = seen.bound_disks.clone()?.ok()?;
+        let mut bound = seen.inspection.bound_disks.clone()?.ok()?;
         bound.retain(|id| crowd.contains(id));
         let what = format!(
             "the disks of {} are bound to node {node}: its loss would end the quorum, and could lose acknowledged writes",
@@ -87,7 +87,8 @@ mod tests {
             member.pod.as_mut().unwrap().node = Some("n1".to_owned());
         }
         for (bound, is_reported) in [(&[1, 2][..], true), (&[1], false), (&[], false)] {
-            seen.bound_disks = Some(Ok(bound.iter().copied().map(ServerId::any).collect()));
+            seen.inspection.bound_disks =
+                Some(Ok(bound.iter().copied().map(ServerId::any).collect()));
             let said = finding_lines(&DISKS_ON_ONE_NODE, &seen).concat();
             assert_eq!(said.is_empty(), !is_reported, "{said}");
             assert_eq!(

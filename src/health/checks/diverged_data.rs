@@ -57,13 +57,14 @@ fn unknown_reason(_: &Rule, seen: &Observed) -> Option<String> {
 
 /// Returns how a server's tree compares with the leader's.
 pub(crate) fn comparison(seen: &Observed, id: ServerId) -> Comparison {
-    let known = seen.data.get(&id);
+    let known = seen.inspection.data.get(&id);
     known.copied().unwrap_or(Comparison::Unknown)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::data_comparison::Evidence;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::finding_lines;
@@ -73,7 +74,7 @@ mod tests {
         let mut seen = fixture::ensemble(3, 3);
         assert!(finding_lines(&DIVERGED_DATA, &seen).is_empty());
         let differs = Comparison::Differs(Evidence::Digests);
-        seen.data = [(ServerId::any(2), differs)].into();
+        seen.inspection.data = Fact::Known([(ServerId::any(2), differs)].into());
         assert_eq!(
             finding_lines(&DIVERGED_DATA, &seen),
             [

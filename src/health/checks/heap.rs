@@ -123,7 +123,7 @@ struct MetricsUsage {
 
 impl MetricsUsage {
     fn of(seen: &Observed, id: ServerId) -> Option<Self> {
-        let metrics = seen.metrics_of(id)?;
+        let metrics = seen.inspection.metrics.get(&id)?;
         let intended = seen
             .ensemble()
             .and_then(|it| u64::try_from(it.effective_heap_mebibytes() << 20).ok());
@@ -171,6 +171,7 @@ pub(super) fn metrics_measurement(seen: &Observed) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::fixture;
     use crate::ensemble::observed::server_metrics::ServerMetrics;
     use crate::health::checks::load::FILLING_HEAP;
@@ -193,7 +194,7 @@ mod tests {
             written_names: names,
             ..ServerMetrics::default()
         };
-        seen.metrics = [(ServerId::any(1), metrics)].into();
+        seen.inspection.metrics = Fact::Known([(ServerId::any(1), metrics)].into());
         seen
     }
 

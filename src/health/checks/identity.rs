@@ -33,7 +33,7 @@ pub(super) const NO_IDENTITY: Rule = Rule {
 /// Reports a missing or incomplete Secret. Running servers are unaffected.
 fn no_identity(seen: &Observed) -> Vec<Case> {
     let name = seen.name.identity();
-    match &seen.identity {
+    match &seen.inspection.identity {
         _ if !is_settled(seen) => Vec::new(),
         Fact::Known(None) => {
             let what = format!("Secret {name} (the identity) is missing: no pod can start");
@@ -79,7 +79,7 @@ fn other_identity(seen: &Observed) -> Vec<Case> {
         edited: Some((by, has)),
         since,
         lacks,
-    })) = &seen.identity
+    })) = &seen.inspection.identity
     else {
         return Vec::new();
     };
@@ -123,7 +123,7 @@ pub(super) const NEW_IDENTITY: Rule = Rule {
 
 /// Reports servers that started before the Secret was written, and may have another password.
 fn new_identity(seen: &Observed) -> Vec<Case> {
-    let Fact::Known(Some(identity)) = &seen.identity else {
+    let Fact::Known(Some(identity)) = &seen.inspection.identity else {
         return Vec::new();
     };
     let is_older = |member: &Member| {
@@ -145,8 +145,7 @@ fn new_identity(seen: &Observed) -> Vec<Case> {
 }
 
 pub(super) fn harm_if_missing(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
-    let has_uuid =
-        matches!(&seen.identity, Fact::Known(Some(it)) if !it.lacks.contains(&"ensemble"));
+    let has_uuid = matches!(&seen.inspection.identity, Fact::Known(Some(it)) if !it.lacks.contains(&"ensemble"));
     if has_uuid && matches!(&change.goal.detail, ChangeDetail::SuperuserRotation) {
         return Vec::new();
     }
@@ -185,7 +184,7 @@ mod tests {
         for (member, started) in seen.members.values_mut().zip([10, 20, 30]) {
             member.pod.as_mut().unwrap().running_since = Some(started);
         }
-        (seen.sealed, seen.identity) = (Fact::Known(true), identity);
+        (seen.sealed, seen.inspection.identity) = (Fact::Known(true), identity);
         seen
     }
 
@@ -207,7 +206,7 @@ mod tests {
         let found = |key, uuid: Option<&str>| {
             let mut seen = with(Fact::Unknown);
             let lacks = vec![key];
-            seen.identity = Fact::Known(Some(Identity {
+            seen.inspection.identity = Fact::Known(Some(Identity {
                 lacks,
                 ..Identity::default()
             }));
@@ -230,7 +229,7 @@ mod tests {
         let found = |has: &str, marks: [&str; 3]| {
             let mut seen = with(Fact::Unknown);
             let edited = Some(("kubectl-edit".to_owned(), has.to_owned()));
-            seen.identity = Fact::Known(Some(Identity {
+            seen.inspection.identity = Fact::Known(Some(Identity {
                 since: 40,
                 edited,
                 lacks: Vec::new(),

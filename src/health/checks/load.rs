@@ -49,7 +49,7 @@ pub(crate) fn recent_write_bytes(seen: &Observed) -> u64 {
     let writes = seen
         .members
         .keys()
-        .filter_map(|id| Some(seen.metrics_of(*id)?.writes));
+        .filter_map(|id| Some(seen.inspection.metrics.get(id)?.writes));
     let sizes =
         writes.filter_map(|it| Some(2 * it.mean(1)? * it.count.min(danger::KEPT_TRANSACTIONS)));
     sizes.max().unwrap_or(0)
@@ -103,7 +103,9 @@ pub(super) const SYNC_PRECONDITIONS: Preconditions = Preconditions {
     applies: |_, _| true,
     unknown_reason: |_, seen| {
         let has_mean = |member: &Member| {
-            seen.metrics_of(member.id)
+            seen.inspection
+                .metrics
+                .get(&member.id)
                 .is_some_and(|it| it.sync_latency.is_some())
         };
         let (member, _) =

@@ -35,7 +35,7 @@ pub(super) fn lag(seen: &Observed) -> Option<String> {
 }
 
 pub(super) fn evictions(seen: &Observed) -> Option<String> {
-    let Fact::Known(all) = &seen.evictions else {
+    let Fact::Known(all) = &seen.inspection.evictions else {
         return None;
     };
     let most = all.values().map(Vec::len).max().unwrap_or(0);
@@ -66,7 +66,7 @@ pub(super) fn file_system(seen: &Observed) -> Option<String> {
         );
         (used, total, text)
     };
-    let all = seen.volumes.iter().flatten();
+    let all = seen.inspection.volumes.iter().flatten();
     highest_usage(
         all.flat_map(|(id, volumes)| volumes.iter().flatten().map(move |it| amount(*id, it))),
     )

@@ -35,7 +35,7 @@ fn stale_addresses(seen: &Observed) -> Vec<Case> {
     let reads = |member: &Member| member.workload.as_ref().is_some_and(|it| !it.service_links);
     let readers: Vec<&Member> = seen.members.values().filter(|it| reads(it)).collect();
     // The fix would erase what shows that the ensemble is a copy, so the other objects come first.
-    let has_leftovers = !seen.leftovers.is_empty();
+    let has_leftovers = seen.inspection.leftovers.known_items().next().is_some();
     if !is_settled(seen) || readers.is_empty() || has_leftovers {
         return Vec::new();
     }

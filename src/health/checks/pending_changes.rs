@@ -158,7 +158,7 @@ pub(crate) fn create_as_observed(seen: &Observed) -> Suggestion {
     };
     let security = template.map(|it| it.security.clone()).unwrap_or_default();
     let has_tls = security.tls.is_on();
-    let is_restricted = seen.policy_restricts_clients
+    let is_restricted = seen.inspection.policy_restricts_clients.is(&true)
         || seen
             .ensemble()
             .is_some_and(|it| it.security.has_client_credentials() || !it.allow_from.is_empty());
@@ -184,7 +184,8 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     let kept = seen.disks.iter().any(|id| !seen.members.contains_key(id));
     let may_serve = |it: &Member| it.answer().is_some() || it.is_state_unknown();
     // With an identity, servers can have taken writes before the seal.
-    let may_have_run = matches!(seen.identity, Fact::Known(Some(_))) && !seen.disks.is_empty();
+    let may_have_run =
+        matches!(seen.inspection.identity, Fact::Known(Some(_))) && !seen.disks.is_empty();
     let lives =
         kept || may_have_run || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");

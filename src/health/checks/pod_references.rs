@@ -28,7 +28,10 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn lookups(seen: &Observed) -> &[Lookup] {
-    &seen.references
+    seen.inspection
+        .references
+        .known()
+        .map_or(&[], Vec::as_slice)
 }
 
 fn missing_reference(seen: &Observed) -> Vec<Case> {
@@ -47,6 +50,7 @@ fn missing_reference(seen: &Observed) -> Vec<Case> {
 mod tests {
     use super::*;
     use crate::ensemble::intent::pod_template::references::Reference;
+    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::finding_lines;
 
@@ -54,11 +58,11 @@ mod tests {
     fn only_a_known_absence_is_reported() {
         let mut seen = fixture::ensemble(3, 3);
         let results = [Ok(None), Ok(Some([].into())), Err("denied".to_owned())];
-        seen.references = Vec::from(results.map(|missing_keys| Lookup {
+        seen.inspection.references = Fact::Known(Vec::from(results.map(|missing_keys| Lookup {
             reference: Reference::Secret("s".to_owned()),
             keys: [].into(),
             missing_keys,
-        }));
+        })));
         assert_eq!(
             finding_lines(&MISSING_REFERENCE, &seen),
             [

@@ -91,7 +91,7 @@ pub(crate) fn raise_command(seen: &Observed, quota: &HardLimit, needed: u64) -> 
 }
 
 fn hard_quotas(seen: &Observed) -> Option<&HardQuotas> {
-    seen.hard_quotas.as_ref()
+    seen.inspection.hard_quotas.as_ref()
 }
 
 #[cfg(test)]
@@ -104,7 +104,7 @@ mod tests {
     fn a_quota_is_reported_from_eighty_percent() {
         let with = |used, limit| {
             let mut seen = fixture::ensemble(1, 1);
-            seen.hard_quotas = Some(HardQuotas {
+            seen.inspection.hard_quotas = Some(HardQuotas {
                 limits: vec![HardLimit {
                     path: "/a b".parse().unwrap(),
                     unit: QuotaUnit::Bytes,

@@ -26,7 +26,7 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 };
 
 fn trial(seen: &Observed) -> Option<&PodTrial> {
-    seen.next_pod_trial.as_ref()
+    seen.inspection.next_pod_trial.as_ref()
 }
 
 fn refused_pod(seen: &Observed) -> Vec<Case> {
@@ -48,7 +48,7 @@ mod tests {
     fn only_a_rejection_is_a_finding() {
         let lines = |trial: fn(String) -> PodTrial| {
             let mut seen = fixture::ensemble(3, 3);
-            seen.next_pod_trial = Some(trial("why".to_owned()));
+            seen.inspection.next_pod_trial = Some(trial("why".to_owned()));
             finding_lines(&REFUSED_POD, &seen).concat()
         };
         let expected = "refused-pod: a server that stops would stay down: why";

@@ -34,7 +34,7 @@ pub(super) const REJECTED_CLIENTS: Rule = Rule {
 };
 
 fn rejected_clients(seen: &Observed) -> Vec<Case> {
-    let Some(logged) = seen.rejections.as_ref() else {
+    let Some(logged) = seen.inspection.rejections.as_ref() else {
         return Vec::new();
     };
     let has_connection_limit = logged
@@ -46,7 +46,9 @@ fn rejected_clients(seen: &Observed) -> Vec<Case> {
             .counter()
             .filter(|it| *it != REJECTED_CONNECTIONS || !has_connection_limit)?;
         let rises = |id: &ServerId| {
-            seen.metrics_of(*id)
+            seen.inspection
+                .metrics
+                .get(id)
                 .is_some_and(|it| it.rising_counter == Some(counter))
         };
         let servers: BTreeSet<ServerId> = seen.members.keys().copied().filter(rises).collect();
@@ -96,7 +98,7 @@ fn fix(seen: &Observed, found: &Persistent) -> Option<String> {
 }
 
 fn unknown_reason(seen: &Observed) -> Option<String> {
-    let Some(logged) = &seen.rejections else {
+    let Some(logged) = &seen.inspection.rejections else {
         return Some("the servers' logs were not read".to_owned());
     };
     if !logged.unread_logs.is_empty() {
@@ -136,8 +138,8 @@ mod tests {
             rising_counter: Some(REJECTED_CONNECTIONS),
             ..ServerMetrics::default()
         };
-        seen.metrics.insert(id, metrics);
-        seen.rejections = Some(Rejections::default());
+        fixture::known_mut(&mut seen.inspection.metrics).insert(id, metrics);
+        seen.inspection.rejections = Some(Rejections::default());
         let [found] = finding_lines(&REJECTED_CLIENTS, &seen).try_into().unwrap();
         assert!(
             found.starts_with("rejected-clients: ") && found.contains("connection_throttle_tokens")
@@ -145,7 +147,7 @@ mod tests {
 
         let line = "Too many connections 9 - max is 8";
         let logged = [0, 10, 20].map(|time| Rejection::parse(id, time, "", line).unwrap());
-        seen.rejections = Some(Rejections {
+        seen.inspection.rejections = Some(Rejections {
             persistent: rejection::persistent(logged.to_vec(), 20),
             ..Rejections::default()
         });

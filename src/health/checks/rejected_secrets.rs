@@ -33,7 +33,7 @@ pub(super) const PRECONDITIONS: Preconditions = Preconditions {
 
 /// The reasons that each server's log gives, by the name of the Secret.
 fn reports(seen: &Observed) -> impl Iterator<Item = (&ServerId, &BTreeMap<String, String>)> {
-    seen.rejected_secrets.iter()
+    seen.inspection.rejected_secrets.known_items()
 }
 
 fn testing_servers(seen: &Observed) -> impl Iterator<Item = ServerId> {
@@ -105,7 +105,7 @@ fn rejected_secret(seen: &Observed) -> Vec<Case> {
 
 /// Whether `bad-certificate` already reports the Secret of a domain, or else that of `--tls-secret`.
 fn has_visible_problem(seen: &Observed, domain: Option<TrustDomain>) -> bool {
-    let Some(Fact::Known(stored)) = seen.security_state().map(|it| &it.certificates) else {
+    let Some(Fact::Known(stored)) = seen.inspection.security().map(|it| &it.certificates) else {
         return false;
     };
     let secret = domain.map_or(&stored.external, |it| &stored.of(it).server);
@@ -127,7 +127,8 @@ mod tests {
         }
         assert!(finding_lines(&REJECTED_SECRET, &seen).is_empty());
         let reasons = BTreeMap::from([("pub".to_owned(), "Java cannot use it".to_owned())]);
-        seen.rejected_secrets = [1, 2].map(|id| (ServerId::any(id), reasons.clone())).into();
+        seen.inspection.rejected_secrets =
+            Fact::Known([1, 2].map(|id| (ServerId::any(id), reasons.clone())).into());
         assert_eq!(
             finding_lines(&REJECTED_SECRET, &seen),
             [

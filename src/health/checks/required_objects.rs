@@ -325,7 +325,7 @@ fn restricts_clients(seen: &Observed) -> bool {
 }
 
 fn no_policy(seen: &Observed) -> Vec<Case> {
-    let is_missing = matches!(&seen.ingress, Fact::Known(it) if !it.has_own_policy);
+    let is_missing = matches!(&seen.inspection.ingress, Fact::Known(it) if !it.has_own_policy);
     Vec::from_iter(
         (is_missing && is_settled(seen) && restricts_clients(seen)).then(|| {
             Case::new(format!(

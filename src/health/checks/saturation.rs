@@ -53,7 +53,7 @@ fn filling_disk(seen: &Observed) -> Vec<Case> {
 }
 
 fn claim_size(seen: &Observed, member: &Member) -> Option<Quantity> {
-    let of_third_party = seen.claim_sizes.get(&member.id);
+    let of_third_party = seen.inspection.claim_sizes.get(&member.id);
     of_third_party
         .cloned()
         .or_else(|| member.claim.as_ref()?.size.parse().ok())
@@ -90,7 +90,7 @@ pub(super) fn data_size(seen: &Observed, id: ServerId, monitor: &Monitor) -> Opt
 /// Returns the space allocated under `/data`. The apparent size of transaction logs exceeds their
 /// allocated blocks.
 fn allocated(seen: &Observed, id: ServerId) -> Option<u64> {
-    let volumes = seen.volumes.as_ref()?.get(&id)?.as_ref().ok()?;
+    let volumes = seen.inspection.volumes.as_ref()?.get(&id)?.as_ref().ok()?;
     volumes
         .iter()
         .find(|it| it.path == "/data")

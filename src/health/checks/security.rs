@@ -60,7 +60,8 @@ fn applies(rule: &Rule, seen: &Observed) -> bool {
 fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
     if rule.id == SERVED_CERTIFICATE.id {
         let mut handshakes = seen
-            .security_state()
+            .inspection
+            .security()
             .into_iter()
             .flat_map(|it| &it.handshakes);
         return handshakes.find_map(|((_, id), result)| {
@@ -85,7 +86,7 @@ pub(crate) fn stored(seen: &Observed) -> Option<&StoredCertificates> {
     let is_transient = seen.change.as_ref().is_some_and(|it| {
         matches!(it.aim.verb, Operation::Create | Operation::Delete) && it.is_lease_held(seen.now)
     });
-    match &seen.security_state()?.certificates {
+    match &seen.inspection.security()?.certificates {
         Fact::Known(stored) if !is_transient => Some(stored),
         _ => None,
     }
@@ -93,15 +94,17 @@ pub(crate) fn stored(seen: &Observed) -> Option<&StoredCertificates> {
 
 /// The time of the observation by the cluster's clock.
 fn now(seen: &Observed) -> i64 {
-    seen.now + seen.security_state().map_or(0, |it| it.clock_offset)
+    seen.now + seen.inspection.security().map_or(0, |it| it.clock_offset)
 }
 
 fn clients(seen: &Observed) -> &[ClientSecret] {
-    seen.security_state().map_or(&[], |it| &it.clients.found)
+    seen.inspection
+        .security()
+        .map_or(&[], |it| &it.clients.found)
 }
 
 fn unread_clients(seen: &Observed) -> Option<String> {
-    seen.security_state()?.clients.unknown_reason()
+    seen.inspection.security()?.clients.unknown_reason()
 }
 
 fn domains(seen: &Observed) -> impl Iterator<Item = (TrustDomain, &DomainSecrets)> {
@@ -112,7 +115,8 @@ fn domains(seen: &Observed) -> impl Iterator<Item = (TrustDomain, &DomainSecrets
 
 fn handshakes(seen: &Observed) -> impl Iterator<Item = (TrustDomain, ServerId, &Handshake)> {
     let all = seen
-        .security_state()
+        .inspection
+        .security()
         .into_iter()
         .flat_map(|it| &it.handshakes);
     all.filter_map(|((domain, id), result)| Some((*domain, *id, result.as_ref().ok()?)))
@@ -257,7 +261,7 @@ fn bad_external(seen: &Observed) -> Option<Case> {
 /// The severity of a fault that may affect none of this ensemble's clients. It does not make
 /// `status` call the ensemble degraded.
 fn latent(seen: &Observed) -> Severity {
-    if seen.security_state().is_some_and(|it| it.is_thorough) {
+    if seen.inspection.security().is_some_and(|it| it.is_thorough) {
         Severity::Warning
     } else {
         Severity::Info
@@ -284,7 +288,7 @@ pub(crate) fn failing_client_ports(seen: &Observed) -> Vec<Case> {
     let mut cases = served_cases(seen, |domain, it| {
         served_to_clients(seen, it).filter(|_| domain == TrustDomain::Client)
     });
-    if let Some(ids) = seen.security_state().map(|it| &it.resetting)
+    if let Some(ids) = seen.inspection.security().map(|it| &it.resetting)
         && let Some(first) = ids.first()
     {
         let what = format!(
@@ -465,7 +469,7 @@ fn client_secret(seen: &Observed) -> Vec<Case> {
 
 /// Returns a case for each unreadable Secret whose certificate was issued to expire in this period.
 fn recorded_expiry(seen: &Observed, verb: &str, period: Range<i64>) -> Vec<Case> {
-    let registry = seen.registered_secrets.as_ref();
+    let registry = seen.inspection.registered_secrets.as_ref();
     let case = |record: &ClientRecord| {
         let secret = record.to_string();
         let time = registry?
@@ -478,7 +482,8 @@ fn recorded_expiry(seen: &Observed, verb: &str, period: Range<i64>) -> Vec<Case>
             date(*time)
         ))
         .with_fix(in_namespace(seen, &record.command(&seen.name)));
-        seen.security_state()?
+        seen.inspection
+            .security()?
             .clients
             .unread
             .contains(&secret)

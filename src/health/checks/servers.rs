@@ -55,7 +55,8 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
         let raise = resource_limits::raise_command(member, &trouble, seen);
         let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.suggestion()?)));
         // The stalled leader prevents the server from joining, so its own fix would not help.
-        let fix = fix.filter(|_| !(seen.stalled && member.stage() == Stage::Looking));
+        let fix = fix
+            .filter(|_| !(seen.inspection.stalled.is(&true) && member.stage() == Stage::Looking));
         let case = Case::new(what).about([member.id]).with_fix(fix);
         Some(case.with_severity(severity))
     });
@@ -166,7 +167,7 @@ fn unsynced(seen: &Observed) -> Vec<Case> {
     if let Err(why @ Unverified::Unsynced { .. }) = seen.verify() {
         return vec![Case::new(why.to_string())];
     }
-    let stalled = seen.stalled_learners.iter();
+    let stalled = seen.inspection.stalled_learners.known_items();
     let case = |id: &ServerId| {
         Case::new(format!(
             "server {id} is behind the leader and applies no transactions, so its clients read old \
@@ -327,7 +328,7 @@ fn evicted(seen: &Observed) -> Vec<Case> {
         );
         (1 < count).then(|| Case::new(what).about([*id]).with_fix(events))
     };
-    match &seen.evictions {
+    match &seen.inspection.evictions {
         Fact::Known(all) => all.iter().filter_map(case).collect(),
         Fact::Unknown => Vec::new(),
     }

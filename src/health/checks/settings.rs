@@ -97,7 +97,7 @@ pub(super) const INEFFECTIVE_LOGIN: Rule = Rule {
 fn ineffective_login(seen: &Observed) -> Option<Case> {
     let what = match seen.ensemble() {
         Some(ensemble) => warnings::ineffective_login(|key| ensemble.property(key)),
-        None => seen.ineffective_login.clone(),
+        None => seen.inspection.ineffective_login.known()?.clone(),
     };
     what.map(Case::new)
 }
@@ -151,7 +151,7 @@ const PURGE: &str = "autopurge.purgeInterval";
 pub(super) const PURGE_PRECONDITIONS: Preconditions = Preconditions {
     applies: |_, _| true,
     unknown_reason: |_, seen| {
-        (seen.is_third_party() && seen.purges.is_empty())
+        (seen.is_third_party() && seen.inspection.purges.known_items().next().is_none())
             .then(|| format!("neither the servers' logs nor their pods show {PURGE}"))
     },
 };
@@ -167,7 +167,7 @@ pub(super) const NO_PURGE: Rule = Rule {
 /// Reports disabled purging, which lets snapshots and transaction logs fill the disk.
 fn no_purge(seen: &Observed) -> Vec<Case> {
     let what = format!("{PURGE} is 0, so old snapshots and transaction logs fill the disks");
-    let third_parties = seen.purges.iter();
+    let third_parties = seen.inspection.purges.known_items();
     let ids: Vec<ServerId> = third_parties
         .filter(|(_, purges)| !**purges)
         .map(|(id, _)| *id)

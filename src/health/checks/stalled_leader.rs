@@ -15,7 +15,7 @@ pub(crate) const LEADER_STALLED: Rule = Rule {
 };
 
 fn stalled(seen: &Observed) -> Vec<Case> {
-    let Some((leader, _)) = seen.leader().filter(|_| seen.stalled) else {
+    let Some((leader, _)) = seen.leader().filter(|_| seen.inspection.stalled.is(&true)) else {
         return Vec::new();
     };
     let what = format!(
@@ -33,6 +33,7 @@ fn stalled(seen: &Observed) -> Vec<Case> {
 mod tests {
     use super::*;
     use crate::ensemble::ServerId;
+    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::servers::SERVER_DOWN;
@@ -43,7 +44,7 @@ mod tests {
         let mut seen = fixture::ensemble(3, 3);
         assert!(finding_lines(&LEADER_STALLED, &seen).is_empty());
         seen.members.get_mut(&ServerId::any(3)).unwrap().probe = Probe::NotServing;
-        seen.stalled = true;
+        seen.inspection.stalled = Fact::Known(true);
         let [found] = finding_lines(&LEADER_STALLED, &seen).try_into().unwrap();
         assert!(found.starts_with("leader-stalled: server 1 leads, but"));
         assert!(found.ends_with("[kubectl exec zk-server-1-0 -n default -- bash -c 'kill 1']"));

@@ -107,7 +107,7 @@ fn has_sasl(seen: &Observed) -> bool {
 
 /// Returns the users that the identity, the intent, a pod template or a pod lists.
 fn users(seen: &Observed) -> BTreeSet<&String> {
-    let observed = seen.users.keys();
+    let observed = seen.inspection.users.known_items().map(|(user, _)| user);
     let Some(ensemble) = seen.ensemble().filter(|_| has_sasl(seen)) else {
         return observed.filter(|it| *it != PLUGIN_USER).collect();
     };
@@ -120,7 +120,7 @@ fn users(seen: &Observed) -> BTreeSet<&String> {
 }
 
 fn login<'a>(seen: &'a Observed, user: &str) -> Option<&'a UserLogin> {
-    seen.users.get(user)
+    seen.inspection.users.get(user)
 }
 
 fn is_changing(seen: &Observed) -> bool {
@@ -354,7 +354,7 @@ pub(super) const WHILE_ROTATING: Preconditions = Preconditions {
 };
 
 fn old_password(seen: &Observed) -> Vec<Case> {
-    let users = seen.users.iter();
+    let users = seen.inspection.users.known_items();
     let rotating = users.filter(|(user, it)| {
         matches!(&it.secret, Fact::Known(Some(secret)) if secret.rotation.has_previous)
             && seen.change.is_none()
@@ -373,7 +373,7 @@ fn old_password(seen: &Observed) -> Vec<Case> {
 
 /// Returns the problem of each application's user whose password a server refuses.
 pub(crate) fn refused_logins(seen: &Observed) -> impl Iterator<Item = Case> {
-    let users = seen.users.iter();
+    let users = seen.inspection.users.known_items();
     users
         .filter(|(user, it)| *user != PLUGIN_USER && !refusing(&it.results).is_empty())
         .filter_map(|(user, _)| problem(seen, user))

@@ -213,7 +213,7 @@ fn filling_volume(seen: &Observed) -> Vec<Case> {
         let (note, fix) = more_room(seen, id, it).unwrap_or_default();
         Some(Case::new(what + note).about([id]).with_fix(fix))
     };
-    let all = seen.volumes.iter().flatten();
+    let all = seen.inspection.volumes.iter().flatten();
     all.flat_map(|(id, volumes)| volumes.iter().flatten().filter_map(|it| case(*id, it)))
         .collect()
 }
@@ -233,7 +233,7 @@ fn more_room(
         return Some((note, None));
     }
     let larger = STORAGE.set(twice);
-    let (note, change) = match seen.can_expand_disks {
+    let (note, change) = match seen.inspection.can_expand_disks {
         Some(true) => ("", larger),
         None => (
             "; add --replace-disks if the StorageClass cannot expand a disk",
@@ -333,7 +333,7 @@ mod tests {
                 used: used << 20,
                 available: 20 << 20,
             };
-            seen.volumes = Some([(ServerId::any(2), Ok(vec![volume]))].into());
+            seen.inspection.volumes = Some([(ServerId::any(2), Ok(vec![volume]))].into());
             finding_lines(&FILLING_VOLUME, &seen).concat()
         };
         assert_eq!(with(79), "");
@@ -361,8 +361,8 @@ mod tests {
                 used: used << 30,
                 ..Volume::default()
             };
-            seen.volumes = Some([(id, Ok(vec![volume]))].into());
-            seen.can_expand_disks = Some(expands);
+            seen.inspection.volumes = Some([(id, Ok(vec![volume]))].into());
+            seen.inspection.can_expand_disks = Some(expands);
             let said = finding_lines(&FILLING_VOLUME, &seen).concat();
             assert!(said.contains(cure), "{said}");
         }

@@ -77,16 +77,20 @@ pub(super) const OPEN_USER_ZNODES: Rule = Rule {
 };
 
 pub(super) const USER_PRECONDITIONS: Preconditions = Preconditions {
-    applies: |_, seen| seen.open_user_znodes.is_some(),
+    applies: |_, seen| seen.inspection.open_user_znodes.is_some(),
     unknown_reason: |_, seen| {
-        let is_complete = seen.open_user_znodes.as_ref()?.is_complete;
+        let is_complete = seen.inspection.open_user_znodes.as_ref()?.is_complete;
         (!is_complete).then(|| "not all of them were read; `znode acl audit` reads all".to_owned())
     },
 };
 
 /// A parent's ACL does not protect its children from a client that knows their names.
 fn open_user_znodes(seen: &Observed) -> Vec<Case> {
-    let tops = seen.open_user_znodes.iter().flat_map(|it| &it.tops);
+    let tops = seen
+        .inspection
+        .open_user_znodes
+        .iter()
+        .flat_map(|it| &it.tops);
     let case = |(path, user): &(String, String)| {
         let what = format!(
             "anyone who can reach a server may read or change {path}, below a path of user {user}"
@@ -141,7 +145,7 @@ pub(crate) fn incomplete_scan_reason(znodes: &Znodes) -> Option<String> {
 }
 
 pub(super) fn znodes(seen: &Observed) -> &[Znode] {
-    match &seen.znodes {
+    match &seen.inspection.znodes {
         Fact::Known(znodes) => &znodes.seen,
         Fact::Unknown => &[],
     }
@@ -162,7 +166,7 @@ mod tests {
             is_open,
         };
         let mut seen = fixture::ensemble(3, 3);
-        seen.znodes = Fact::Known(Znodes {
+        seen.inspection.znodes = Fact::Known(Znodes {
             seen: znodes.iter().map(znode).collect(),
             unseen: Vec::new(),
         });
@@ -195,7 +199,7 @@ mod tests {
                 list_size: Some(bytes),
                 ..Znode::default()
             };
-            seen.znodes = Fact::Known(Znodes {
+            seen.inspection.znodes = Fact::Known(Znodes {
                 seen: vec![znode],
                 unseen: Vec::new(),
             });
@@ -223,8 +227,10 @@ mod tests {
     #[test]
     fn an_open_znode_below_the_path_of_a_user_is_named_with_that_user() {
         let mut seen = fixture::ensemble(3, 3);
-        seen.open_user_znodes.get_or_insert_default().tops =
-            vec![("/solr/a".to_owned(), "solr".to_owned())];
+        seen.inspection
+            .open_user_znodes
+            .get_or_insert_default()
+            .tops = vec![("/solr/a".to_owned(), "solr".to_owned())];
         let found = OPEN_USER_ZNODES.findings(&seen);
         assert_eq!(
             format!("{}: {}", found[0].id, found[0].what),

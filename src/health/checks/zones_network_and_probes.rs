@@ -49,7 +49,7 @@ pub(super) const BLOCKED_PEERS: Rule = Rule {
 
 /// Established connections may survive a new policy, hiding its effect until the next election.
 pub(super) fn blocked_peers(seen: &Observed) -> Vec<Case> {
-    let names: Vec<&str> = match &seen.barriers {
+    let names: Vec<&str> = match &seen.inspection.barriers {
         Fact::Known(names) if !names.is_empty() && 1 < seen.members.len() => {
             names.iter().map(String::as_str).collect()
         }
@@ -73,7 +73,7 @@ pub(super) const BLOCKED_CLIENTS: Rule = Rule {
 
 /// The plugin's own probes use port-forwards, to which no policy applies.
 fn blocked_clients(seen: &Observed) -> Vec<Case> {
-    let (Fact::Known(ingress), Some(ensemble)) = (&seen.ingress, seen.ensemble()) else {
+    let (Fact::Known(ingress), Some(ensemble)) = (&seen.inspection.ingress, seen.ensemble()) else {
         return Vec::new();
     };
     if !ingress.blocks_clients || !is_settled(seen) {
@@ -117,7 +117,7 @@ pub(super) const OPEN_QUORUM_PORTS: Rule = Rule {
 };
 
 fn open_quorum_ports(seen: &Observed) -> Vec<Case> {
-    let Fact::Known(ingress) = &seen.ingress else {
+    let Fact::Known(ingress) = &seen.inspection.ingress else {
         return Vec::new();
     };
     if seen.ensemble().is_some_and(Ensemble::has_quorum_tls) && !seen.updating {
@@ -158,7 +158,7 @@ pub(super) const POLICY_MODE: Rule = Rule {
 
 /// The namespace's policies may have changed since the mode was chosen.
 fn policy_mode(seen: &Observed) -> Vec<Case> {
-    let (Fact::Known(ingress), Some(ensemble)) = (&seen.ingress, seen.ensemble()) else {
+    let (Fact::Known(ingress), Some(ensemble)) = (&seen.inspection.ingress, seen.ensemble()) else {
         return Vec::new();
     };
     let stale = ensemble.network_policy_mode.filter(|mode| {

@@ -6,6 +6,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::NO_USABLE_DISK;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Claim;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::health::finding::in_namespace;
@@ -61,7 +62,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         let step = NextStep::new(cause, action).command(commands::restore(seen));
         return Some(lost_quorum::or_start_over(step, seen));
     }
-    if let Some(quota) = seen.restore_quota.as_ref() {
+    if let Fact::Known(Some(quota)) = &seen.inspection.restore_quota {
         let cause = format!("{cause}, and ResourceQuota {quota} has no room for its pod");
         let action = format!("ask the cluster's administrator to raise ResourceQuota {quota}");
         return Some(NextStep::new(cause, action));
@@ -81,7 +82,8 @@ pub(super) fn blocked(seen: &Observed) -> impl Iterator<Item = Member> {
             .is_some_and(|pod| pod.is_on_failed_node(seen.now))
     };
     let is_pending = |it: &Member| it.scheduler_message(seen).is_some() && it.claim.is_some();
-    let helper = seen.restore_helper.as_deref().cloned();
+    let helper = seen.inspection.restore_helper.known();
+    let helper = helper.and_then(|it| it.as_deref().cloned());
     let helper = helper.map(|(id, pod, claim)| Member {
         pod: Some(pod),
         claim,

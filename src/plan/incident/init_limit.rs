@@ -43,7 +43,7 @@ pub(super) fn too_short(seen: &Observed) -> Option<NextStep> {
 
 /// Returns the servers that have logged a timeout since they last served.
 fn timed_out(seen: &Observed) -> impl Iterator<Item = ServerId> {
-    let logs = seen.incidents.iter();
+    let logs = seen.inspection.incidents.known_items();
     logs.filter_map(|(id, log)| {
         let latest = log.iter().flatten().rev();
         let mut unresolved = latest.take_while(|it| **it != Incident::Joined);

@@ -61,7 +61,7 @@ fn start_over(seen: &Observed) -> Option<NextStep> {
             .values()
             .all(|it| it.answer().is_none() && !it.is_state_unknown())
         && seen.disks.iter().all(|id| seen.members.contains_key(id))
-        && matches!(seen.identity, Fact::Known(Some(_)))
+        && matches!(seen.inspection.identity, Fact::Known(Some(_)))
         && (1..quorum(seen.services.len())).contains(&seen.disks.len());
     let cause = "the intent and most disks are missing, and no quorum was ever recorded";
     let action = "if no client has written to the ensemble yet, delete it, and create it again; \
@@ -109,7 +109,7 @@ pub(super) fn blocked_peers(seen: &Observed) -> Option<NextStep> {
         || seen.leader().is_some() && seen.members.values().any(is_cut_off);
     let found = findings::first(seen, &["blocked-peers"]).filter(|_| has_failed)?;
     let is_deleted = seen.ensemble()?.network_policy
-        && matches!(&seen.ingress, Fact::Known(it) if !it.has_own_policy && !it.is_name_taken);
+        && matches!(&seen.inspection.ingress, Fact::Known(it) if !it.has_own_policy && !it.is_name_taken);
     Some(if is_deleted && commands::can_create(seen) {
         NextStep::new(found.what, RECREATE).command(commands::create(seen))
     } else {

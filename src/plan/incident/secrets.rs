@@ -243,7 +243,7 @@ fn identity(seen: &Observed) -> Option<Loss> {
     }
     let (secret, is_damaged) = (
         seen.name.identity(),
-        !matches!(seen.identity, Fact::Known(None)),
+        !matches!(seen.inspection.identity, Fact::Known(None)),
     );
     let replacement = Some(if is_damaged {
         format!(
@@ -265,7 +265,11 @@ fn identity(seen: &Observed) -> Option<Loss> {
 /// Without SASL, the servers need no password.
 fn passwords(seen: &Observed) -> Vec<Loss> {
     let loss = |user: &String| {
-        let login = seen.users.get(user).filter(|it| !it.is_deleting)?;
+        let login = seen
+            .inspection
+            .users
+            .get(user)
+            .filter(|it| !it.is_deleting)?;
         let is_damaged = match &login.secret {
             Fact::Known(None) => false,
             Fact::Known(Some(it)) if it.is_own && it.problem.is_some() => true,

@@ -329,7 +329,7 @@ pub(super) fn full_disk(seen: &Observed) -> Option<NextStep> {
         "{ASK} enlarge or free space on the volume of PersistentVolumeClaim {}",
         claim.name
     );
-    let can_expand = seen.can_expand_disks;
+    let can_expand = seen.inspection.can_expand_disks;
     let (action, command) = match (can_expand, enlarge, commands::replace(seen, member.id)) {
         (Some(true), Some(it), _) => ("enlarge the disks".to_owned(), it),
         (None, Some(it), replace) => {

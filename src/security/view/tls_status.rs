@@ -147,7 +147,8 @@ impl TlsStatus {
     pub(crate) fn new(seen: &Observed, settings: &SecuritySettings, findings: &[Finding]) -> Self {
         let item = |port: TrustDomain, server: ServerId| {
             let handshake = seen
-                .security_state()
+                .inspection
+                .security()
                 .and_then(|it| it.handshakes.get(&(port, server)).cloned());
             let handshake = handshake.unwrap_or_else(|| Err("it does not run with TLS".to_owned()));
             ServedPort {
@@ -169,7 +170,8 @@ impl TlsStatus {
                 .flat_map(|port| seen.members.keys().map(move |id| item(port, *id)))
                 .collect(),
             client_secrets: seen
-                .security_state()
+                .inspection
+                .security()
                 .iter()
                 .flat_map(|it| &it.clients.found)
                 .map(ClientSecretView::new)

@@ -10,6 +10,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::certificate::TrustDomain;
 use crate::ensemble::notation::Consent::Force;
+use crate::ensemble::observed::Fact;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health::declaration::Change;
@@ -100,7 +101,8 @@ pub(super) async fn observe(
     if change.stops_or_erases() {
         let with_digests =
             change.removes_servers || !change.erased.is_empty() || change.goal.verb.reseeds_data();
-        seen.data = Box::pin(cluster.compare_data(&seen, with_digests)).await;
+        seen.inspection.data =
+            Fact::Known(Box::pin(cluster.compare_data(&seen, with_digests)).await);
     }
     seen
 }
@@ -112,8 +114,10 @@ async fn omit_reissued(
     seen: &mut Observed,
     reissued: &RefCell<BTreeSet<String>>,
 ) {
+    let Fact::Known(reports) = &mut seen.inspection.rejected_secrets else {
+        return;
+    };
     for name in TrustDomain::ALL.map(|domain| domain.server_secret(&seen.name)) {
-        let reports = &mut seen.rejected_secrets;
         if reports.values().any(|it| it.contains_key(&name))
             && let Ok(Some(secret)) = context.cluster.get(&name).await
             && credential_secrets::certificates(&secret).damage().is_some()

@@ -7,6 +7,7 @@ use futures::future::join_all;
 use crate::cluster::Cluster;
 use crate::cluster::observe::logs::Since;
 use crate::ensemble::Observed;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::incident::IncidentScanner;
 use crate::ensemble::observed::incident::RECENT_SECONDS;
 
@@ -30,6 +31,6 @@ impl Cluster {
             let read = tokio::time::timeout(self.deadline() * 2, search).await;
             (id, read.ok().flatten().map(|_| scanner.found))
         });
-        seen.incidents = join_all(reads).await.into_iter().collect();
+        seen.inspection.incidents = Fact::Known(join_all(reads).await.into_iter().collect());
     }
 }

@@ -32,13 +32,13 @@ impl Cluster {
             });
         let all: BTreeMap<_, _> = join_all(reads).await.into_iter().flatten().collect();
         if !all.is_empty() {
-            seen.rejected_secrets = all;
+            seen.inspection.rejected_secrets = Fact::Known(all);
         }
     }
 }
 
 fn lags_behind_secrets(seen: &Observed, member: &Member) -> bool {
-    let Some(state) = seen.security_state() else {
+    let Some(state) = seen.inspection.security() else {
         return false;
     };
     let Fact::Known(stored) = &state.certificates else {

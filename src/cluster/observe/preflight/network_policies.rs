@@ -70,8 +70,8 @@ impl Cluster {
         for seen in all {
             let policies = by_namespace.entry(seen.namespace.clone()).or_default();
             let Some(ensemble) = seen.ensemble() else {
-                seen.policy_restricts_clients =
-                    policies.iter().any(|it| restricts_clients(it, &seen.name));
+                seen.inspection.policy_restricts_clients =
+                    Fact::Known(policies.iter().any(|it| restricts_clients(it, &seen.name)));
                 continue;
             };
             let (blocking, mut ingress) = effect(policies, ensemble);
@@ -79,7 +79,8 @@ impl Cluster {
                 let apis = apis.get_or_init(|| self.other_policy_apis()).await;
                 ingress.unread_api = apis.first().cloned();
             }
-            (seen.barriers, seen.ingress) = (Fact::Known(blocking), Fact::Known(ingress));
+            (seen.inspection.barriers, seen.inspection.ingress) =
+                (Fact::Known(blocking), Fact::Known(ingress));
         }
     }
 

@@ -107,7 +107,7 @@ impl Member {
     }
 
     fn cause_of_pending_pod(&self, message: &str, seen: &Observed) -> RootCause {
-        let known = seen.node_candidates.get(&self.id);
+        let known = seen.inspection.node_candidates.get(&self.id);
         let selected = known.and_then(|it| it.selected.clone());
         let says = |phrases: &[&str]| phrases.iter().any(|it| message.contains(it));
         let has_cordon = says(&["were unschedulable"]);

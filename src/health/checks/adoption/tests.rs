@@ -39,7 +39,7 @@ fn with_service(changed: &str, route: InheritedRoute) -> Observed {
             InheritedRoute::ClientPort
         }
     };
-    seen.inheritance = Some(Box::new(Inheritance {
+    seen.inspection.inheritance = Fact::Known(Some(Box::new(Inheritance {
         adopter: seen.name.clone(),
         record: seen.ensemble().unwrap().adoption_record(),
         routes: ["old", "old-headless"]
@@ -52,7 +52,7 @@ fn with_service(changed: &str, route: InheritedRoute) -> Observed {
         has_orphaned_alias: false,
         copyable_records: Vec::new(),
         notes: Vec::new(),
-    }));
+    })));
     seen
 }
 

@@ -19,7 +19,7 @@ fn findings_with(rule: &Rule, tell: impl FnOnce(&mut Monitor, &mut AdminReport))
     let answer = fixture::response_mut(seen.members.values_mut().next().unwrap());
     answer.zxid = Zxid((2 << 32) + 1_000_000);
     tell(answer.monitor.get_or_insert_default(), &mut report);
-    seen.admins = Fact::Known([(ServerId::any(1), report)].into());
+    seen.inspection.admins = Fact::Known([(ServerId::any(1), report)].into());
     finding_lines(rule, &seen).concat()
 }
 
@@ -66,7 +66,7 @@ fn disks_without_the_prometheus_provider() {
     let with = |totals: [(u64, u64); 2]| {
         let mut seen = fixture::ensemble(1, 1);
         let [current, since_start] = totals.map(|(count, sum)| Total { count, sum });
-        let metrics = seen.metrics.entry(ServerId::any(1));
+        let metrics = fixture::known_mut(&mut seen.inspection.metrics).entry(ServerId::any(1));
         metrics.or_default().sync_latency = Some(Latency {
             since_start,
             current,
@@ -162,7 +162,7 @@ fn the_limit_is_that_of_the_intent_or_else_of_the_servers() {
             max_buffer,
             ..AdminReport::default()
         };
-        seen.admins = Fact::Known([(ServerId::any(1), report)].into());
+        seen.inspection.admins = Fact::Known([(ServerId::any(1), report)].into());
         finding_lines(&LARGE_SESSION, &seen).concat()
     };
     assert_eq!(with(Some("-Djute.maxbuffer=8388608"), None), "");
@@ -183,7 +183,7 @@ fn paths_that_could_not_be_listed_are_unknown() {
         ephemerals: LargestSession::Unlisted(9_000),
         ..AdminReport::default()
     };
-    seen.admins = Fact::Known([(ServerId::any(1), report)].into());
+    seen.inspection.admins = Fact::Known([(ServerId::any(1), report)].into());
     let mut all = review(&seen).into_iter();
     assert_eq!(
         all.find(|it| it.rule.id == LARGE_SESSION.id)

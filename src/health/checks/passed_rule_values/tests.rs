@@ -49,9 +49,9 @@ fn loaded() -> Observed {
         };
         admins.insert(member.id, report);
     }
-    seen.admins = Fact::Known(admins);
+    seen.inspection.admins = Fact::Known(admins);
     for (id, names) in [(1, 10), (2, 500)] {
-        let metrics = seen.metrics.entry(ServerId::any(id));
+        let metrics = fixture::known_mut(&mut seen.inspection.metrics).entry(ServerId::any(id));
         metrics.or_default().written_names = names;
     }
     fixture::intent_mut(&mut seen)
@@ -63,15 +63,16 @@ fn loaded() -> Observed {
         used: 30 << 20,
         available: 70 << 20,
     };
-    seen.volumes = Some([(ServerId::any(3), Ok(vec![volume]))].into());
-    seen.evictions = Fact::Known([(ServerId::any(2), vec!["Too large.".to_owned()])].into());
+    seen.inspection.volumes = Some([(ServerId::any(3), Ok(vec![volume]))].into());
+    seen.inspection.evictions =
+        Fact::Known([(ServerId::any(2), vec!["Too large.".to_owned()])].into());
     let znode = |path: &str, size, list_size| Znode {
         path: path.to_owned(),
         size,
         list_size,
         ..Znode::default()
     };
-    seen.znodes = Fact::Known(Znodes {
+    seen.inspection.znodes = Fact::Known(Znodes {
         seen: vec![znode("/a", 900, None), znode("/queue", 1, Some(5_000))],
         unseen: Vec::new(),
     });

@@ -275,7 +275,7 @@ fn an_externally_changed_image_is_reported() {
 #[test]
 fn a_missing_policy_is_a_warning_if_it_restricted_the_clients() {
     let mut seen = complete_ensemble();
-    seen.ingress = Fact::Known(Ingress::default());
+    seen.inspection.ingress = Fact::Known(Ingress::default());
     fixture::intent_mut(&mut seen).network_policy = true;
     assert!(finding_lines(&NO_POLICY, &seen).is_empty());
     fixture::intent_mut(&mut seen).allow_from = vec![ClientSource::Cidr("10.0.0.0/8".to_owned())];

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::ensemble::observed::Claim;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::fixture;
 use crate::ensemble::observed::incident::Incident;
 use crate::health::checks::tests::finding_lines;
@@ -151,7 +152,7 @@ fn an_election_is_explained_from_the_logs() {
             .uptime = Some(10_000);
         assert!(finding_lines(&RECENT_ELECTION, &seen).is_empty());
         let logged = Vec::from_iter(Incident::parse(previous, line));
-        seen.incidents = [(ServerId::any(1), Some(logged))].into();
+        seen.inspection.incidents = Fact::Known([(ServerId::any(1), Some(logged))].into());
         let said = finding_lines(&RECENT_ELECTION, &seen).concat();
         assert!(said.contains(cause) && said.contains(cure), "{said}");
     }

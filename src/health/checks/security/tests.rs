@@ -30,7 +30,7 @@ fn settings(seen: &mut Observed) -> &mut SecuritySettings {
 }
 
 fn state(seen: &mut Observed) -> &mut SecurityState {
-    seen.security.as_mut().unwrap()
+    seen.inspection.security.as_mut().unwrap()
 }
 
 /// A Secret named `own` is that of `--tls-secret`.
@@ -39,7 +39,7 @@ fn observe(secrets: &TlsSecrets) -> Observed {
     seen.now = NOW;
     settings(&mut seen).tls = ClientTls::Both;
     settings(&mut seen).tls_secret = secrets.by_name.keys().find(|it| *it == "own").cloned();
-    seen.security = Some(Box::new(SecurityState {
+    seen.inspection.security = Some(Box::new(SecurityState {
         certificates: Fact::Known(secrets.certificates(seen.ensemble().unwrap())),
         handshakes: BTreeMap::new(),
         resetting: [].into(),

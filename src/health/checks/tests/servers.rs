@@ -193,7 +193,8 @@ fn a_full_heap_is_named_and_cured() {
 fn one_eviction_is_no_loop() {
     let evicted = |seen: &mut Observed, count| {
         let id = last(seen).id;
-        seen.evictions = Fact::Known([(id, vec!["Too large. ".to_owned(); count])].into());
+        seen.inspection.evictions =
+            Fact::Known([(id, vec!["Too large. ".to_owned(); count])].into());
     };
     check(|seen| evicted(seen, 1), &[]);
     check(

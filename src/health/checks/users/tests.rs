@@ -31,12 +31,14 @@ fn with_sasl() -> Observed {
         secret: Fact::Known(Some(UserSecret::default())),
         results: seen.members.keys().map(|id| (*id, Ok(true))).collect(),
     };
-    seen.users = users.into_keys().map(|it| (it, login.clone())).collect();
+    seen.inspection.users = Fact::Known(users.into_keys().map(|it| (it, login.clone())).collect());
     seen
 }
 
 fn kafka(seen: &mut Observed) -> &mut UserLogin {
-    seen.users.get_mut("kafka").unwrap()
+    fixture::known_mut(&mut seen.inspection.users)
+        .get_mut("kafka")
+        .unwrap()
 }
 
 fn first() -> ServerId {
@@ -69,7 +71,7 @@ fn the_rule_passes_only_for_what_was_examined() {
 #[test]
 fn missing_logins() {
     let mut seen = with_sasl();
-    for login in seen.users.values_mut() {
+    for login in fixture::known_mut(&mut seen.inspection.users).values_mut() {
         login.secret = Fact::Known(None);
     }
     assert_eq!(

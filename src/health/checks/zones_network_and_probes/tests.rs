@@ -13,7 +13,7 @@ use crate::health::checks::tests::finding_lines;
 fn zones() {
     let within = |zones: [&str; 5]| {
         let mut seen = fixture::ensemble(5, 5);
-        seen.zones = Fact::Known(
+        seen.inspection.zones = Fact::Known(
             (1..=5)
                 .map(ServerId::any)
                 .zip(zones.map(str::to_owned))
@@ -32,7 +32,7 @@ fn zones() {
 fn policies() {
     let mut seen = fixture::ensemble(3, 3);
     assert!(finding_lines(&BLOCKED_PEERS, &seen).is_empty());
-    seen.barriers = Fact::Known(["deny".to_owned()].into());
+    seen.inspection.barriers = Fact::Known(["deny".to_owned()].into());
     assert_eq!(
         finding_lines(&BLOCKED_PEERS, &seen),
         [
@@ -64,7 +64,7 @@ fn ingress() {
         };
         seen.intent = Intent::Known(Box::new(ensemble));
         let names = |it: &[&str]| it.iter().map(ToString::to_string).collect();
-        seen.ingress = Fact::Known(Ingress {
+        seen.inspection.ingress = Fact::Known(Ingress {
             has_own_policy: mode.is_some(),
             isolating: names(isolating),
             exposing_quorum: names(exposing),
@@ -96,7 +96,7 @@ fn ingress() {
 fn clients_count_as_blocked_only_once_the_ensemble_is_complete() {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
-    seen.ingress = Fact::Known(Ingress {
+    seen.inspection.ingress = Fact::Known(Ingress {
         isolating: vec!["deny".to_owned()],
         blocks_clients: true,
         ..Ingress::default()
