@@ -218,6 +218,34 @@ fn pure_modules_do_no_io() {
     });
 }
 
+/// A change does not fetch the inspection, so its planner would decide by facts that are unknown.
+#[test]
+fn planners_do_not_read_the_inspection() {
+    const JUDGES_OF_FINDINGS: [&str; 3] = [
+        "src/plan/incident",
+        "src/plan/guard",
+        "src/apply/plan/outage.rs",
+    ];
+    // Planners can call the methods in `ensemble`. These two only refine a result: the node that a
+    // pod waits for, and the timings of a forecast.
+    const REFINEMENTS: [&str; 2] = [
+        "src/ensemble/observed/trouble/root_cause.rs",
+        "src/ensemble/observed/tree_size.rs",
+    ];
+    refuse(|source| {
+        let mut exempt = JUDGES_OF_FINDINGS.iter().chain(&REFINEMENTS);
+        let is_bound = ["plan", "ensemble"].contains(&module(&source.path))
+            && !exempt.any(|it| source.path.starts_with(it));
+        let ways = [
+            ".inspection",
+            "crate::health::checks",
+            "crate::plan::incident",
+        ];
+        let way = ways.iter().find(|it| source.code.contains(**it))?;
+        is_bound.then(|| format!("must not contain `{way}`"))
+    });
+}
+
 #[test]
 fn one_place_for_each_thing() {
     refuse(|source| {
