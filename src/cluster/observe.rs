@@ -114,7 +114,7 @@ impl Cluster {
         }
         let servers = pods.iter().map(|it| it.fact.facts.clone()).collect();
         let ((listed, probes), secrets, handshakes) = futures::try_join!(
-            self.list_and_probe_with(&ours, pods, probe_options),
+            self.list_and_probe(&ours, pods, probe_options),
             Box::pin(async { Ok(self.own_tls_secrets(name, domains).await.ok()) }),
             Box::pin(async { Ok(self.early_handshakes(servers).await) })
         )?;
@@ -150,7 +150,7 @@ impl Cluster {
         probe_options: ProbeOptions,
     ) -> Result<Option<Observed>, Fault> {
         let ours = self.scope_of(name);
-        let (listed, probes) = self.list_and_probe_with(&ours, pods, probe_options).await?;
+        let (listed, probes) = self.list_and_probe(&ours, pods, probe_options).await?;
         self.assemble_named(name, listed, &probes, probe_options)
             .await
     }
@@ -237,23 +237,15 @@ impl Cluster {
         probe_options: ProbeOptions,
         wanted: impl Fn(&str, &str) -> bool,
     ) -> Result<Vec<Observed>, Fault> {
-        let (listed, probes) = self.list_and_probe(scope, probe_options).await?;
+        let pods = self.pods(scope).await?;
+        let (listed, probes) = self.list_and_probe(scope, pods, probe_options).await?;
         Ok(self
             .assemble_ensembles(listed, &probes, probe_options, wanted)
             .await)
     }
 
-    /// Fetches all lists while probing the servers.
+    /// Fetches the other lists while probing the servers.
     async fn list_and_probe(
-        &self,
-        scope: &Scope,
-        probe_options: ProbeOptions,
-    ) -> Result<(ObjectLists, BTreeMap<String, Probe>), Fault> {
-        self.list_and_probe_with(scope, self.pods(scope).await?, probe_options)
-            .await
-    }
-
-    async fn list_and_probe_with(
         &self,
         scope: &Scope,
         pods: Vec<Summary<Pod>>,

@@ -6,6 +6,7 @@ use std::slice;
 use futures::StreamExt as _;
 use futures::future::OptionFuture;
 use futures::join;
+use k8s_openapi::api::networking::v1::NetworkPolicy;
 use tokio::sync::oneshot;
 
 use crate::cluster::Cluster;
@@ -13,6 +14,7 @@ use crate::cluster::fault::Fault;
 use crate::cluster::observe::backup_schedule::runs_of;
 use crate::cluster::observe::identity_secret::FetchedIdentity;
 use crate::cluster::observe::identity_secret::UneditedIdentities;
+use crate::cluster::observe::inheritance::Heirs;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::placement::NodeLabels;
 use crate::cluster::observe::placement::zones;
@@ -80,13 +82,16 @@ enum Prefetched {
     Listed(Option<UneditedIdentities>),
 }
 
+/// The NetworkPolicies, if they were listed, and the ensembles that have inherited Services.
+type Surroundings = (Option<Vec<NetworkPolicy>>, Heirs);
+
 /// Observes one ensemble of any origin, including its zones.
 pub(crate) async fn observe(
     context: &Context<'_>,
     name: &EnsembleName,
     depth: Depth,
 ) -> Result<Observed, Error> {
-    observe_named(context, name, depth, None).await
+    observe_and_share(context, name, depth, None).await
 }
 
 /// Like [`observe`], but first sends the basic observation, so that other work can begin.
@@ -94,27 +99,15 @@ pub(crate) async fn observe_and_share(
     context: &Context<'_>,
     name: &EnsembleName,
     depth: Depth,
-    basic: oneshot::Sender<Observed>,
-) -> Result<Observed, Error> {
-    observe_named(context, name, depth, Some(basic)).await
-}
-
-async fn observe_named(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    depth: Depth,
     basic: Option<oneshot::Sender<Observed>>,
 ) -> Result<Observed, Error> {
     let cluster = context.cluster;
     let backups = (depth >= Depth::Diagnostics).then(|| cluster.backups(&cluster.namespace, name));
-    let policies = (depth >= Depth::Status).then(|| Box::pin(cluster.list_all()));
-    let surroundings =
-        Box::pin(async { (OptionFuture::from(policies).await, cluster.heirs().await) });
-    let (seen, identity, backups, (policies, heirs)) = join!(
+    let (seen, identity, backups, around) = join!(
         Box::pin(servers_and_nodes(cluster, name, depth)),
         cluster.identity(&cluster.namespace, name),
         OptionFuture::from(backups),
-        surroundings
+        Box::pin(surroundings(cluster, depth))
     );
     let Some((mut seen, tls, nodes)) = seen? else {
         return Err(not_found(context, name).await);
@@ -122,15 +115,6 @@ async fn observe_named(
     if let Some(basic) = basic {
         drop(basic.send(seen.clone()));
     }
-    if let Some(Ok(policies)) = policies {
-        Box::pin(cluster.add_policies(slice::from_mut(&mut seen), policies)).await;
-    }
-    Box::pin(cluster.add_inheritances(
-        slice::from_mut(&mut seen),
-        &heirs,
-        depth >= Depth::Diagnostics,
-    ))
-    .await;
     let prefetched = Prefetched::Named {
         identity,
         backups,
@@ -143,12 +127,24 @@ async fn observe_named(
             None => cluster.node_labels(&names).await,
         }
     };
-    let filled = Box::pin(fill(context, slice::from_mut(&mut seen), depth, prefetched));
+    let filled = Box::pin(inspect(
+        context,
+        slice::from_mut(&mut seen),
+        depth,
+        around,
+        prefetched,
+    ));
     let (nodes, ()) = join!(Box::pin(nodes), filled);
     if let Ok(nodes) = &nodes {
         seen.inspection.zones = Fact::Known(zones(&seen, nodes));
     }
     Ok(seen)
+}
+
+async fn surroundings(cluster: &Cluster, depth: Depth) -> Surroundings {
+    let policies = (depth >= Depth::Status).then(|| Box::pin(cluster.list_all()));
+    let policies = OptionFuture::from(policies).await.and_then(Result::ok);
+    (policies, cluster.heirs().await)
 }
 
 /// `None` if the servers' pods lack the ensemble's label, so that their nodes were not known in time.
@@ -189,51 +185,32 @@ pub(crate) async fn observe_all(
     depth: Depth,
 ) -> Result<Vec<Observed>, Error> {
     let cluster = context.cluster;
-    let surroundings =
-        Box::pin(async { (cluster.policies(scope).await, cluster.heirs_in(scope).await) });
-    let (all, third_party, identities, (policies, heirs)) = join!(
+    let around = Box::pin(async { (cluster.policies(scope).await, cluster.heirs_in(scope).await) });
+    let (all, third_party, identities, around) = join!(
         cluster.observe_all(scope, depth.probe_options()),
         cluster.observe_all_third_party(scope, depth.probe_options()),
         cluster.identities(scope),
-        surroundings
+        around
     );
     let mut all = all?;
-    if let Some(policies) = policies {
-        Box::pin(cluster.add_policies(&mut all, policies)).await;
-    }
     all.extend(third_party?);
-    Box::pin(cluster.add_inheritances(&mut all, &heirs, depth >= Depth::Diagnostics)).await;
-    fill(context, &mut all, depth, Prefetched::Listed(identities)).await;
+    inspect(
+        context,
+        &mut all,
+        depth,
+        around,
+        Prefetched::Listed(identities),
+    )
+    .await;
     all.sort_by(|one, other| (&one.namespace, &one.name).cmp(&(&other.namespace, &other.name)));
     Ok(all)
 }
 
 /// Adds the details of `depth` to a basic observation, such as a poller's. Keeps its probe results.
 pub(crate) async fn add_details(context: &Context<'_>, seen: &mut Observed, depth: Depth) {
-    if depth >= Depth::Status
-        && let Ok(policies) = context.cluster.list_all().await
-    {
-        Box::pin(
-            context
-                .cluster
-                .add_policies(slice::from_mut(seen), policies),
-        )
-        .await;
-    }
-    let heirs = context.cluster.heirs().await;
-    Box::pin(
-        context
-            .cluster
-            .add_inheritances(slice::from_mut(seen), &heirs, false),
-    )
-    .await;
-    fill(
-        context,
-        slice::from_mut(seen),
-        depth,
-        Prefetched::Listed(None),
-    )
-    .await;
+    let around = Box::pin(surroundings(context.cluster, depth)).await;
+    let all = slice::from_mut(seen);
+    inspect(context, all, depth, around, Prefetched::Listed(None)).await;
 }
 
 /// Observes the load of the servers as `check` does, without the objects around them.
@@ -246,8 +223,19 @@ pub(crate) async fn observe_load(context: &Context<'_>, name: &EnsembleName) -> 
     Some(seen)
 }
 
-async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetched: Prefetched) {
+/// Fetches all facts of `depth` but the zones.
+async fn inspect(
+    context: &Context<'_>,
+    all: &mut [Observed],
+    depth: Depth,
+    (policies, heirs): Surroundings,
+    prefetched: Prefetched,
+) {
     let cluster = context.cluster;
+    if let Some(policies) = policies {
+        Box::pin(cluster.add_policies(all, policies)).await;
+    }
+    Box::pin(cluster.add_inheritances(all, &heirs, depth >= Depth::Diagnostics)).await;
     let tls = match &prefetched {
         Prefetched::Named { identity, tls, .. } => {
             for seen in all.iter_mut().filter(|it| !it.is_third_party()) {

@@ -112,7 +112,7 @@ pub(crate) async fn run(context: &Context<'_>, args: CheckArgs) -> Result<Exit, 
         ))
     };
     let (seen, trials) = futures::join!(
-        Box::pin(observe_and_share(context, &name, depth, sender)),
+        Box::pin(observe_and_share(context, &name, depth, Some(sender))),
         trials
     );
     let mut seen = seen?;

@@ -106,9 +106,10 @@ impl<'a> Poller<'a> {
     async fn observe_fully(&self) -> Result<Option<Observed>, Fault> {
         let listed = Instant::now();
         let scope = self.cluster.scope_of(self.name);
+        let pods = self.cluster.pods(&scope).await?;
         let (lists, probes) = self
             .cluster
-            .list_and_probe(&scope, self.probe_options)
+            .list_and_probe(&scope, pods, self.probe_options)
             .await?;
         let mut answers = ProbeCache::default();
         record_probes(&mut answers, &lists.pods, &probes, listed);
