@@ -158,10 +158,10 @@ pub(crate) fn create_as_observed(seen: &Observed) -> Suggestion {
     };
     let security = template.map(|it| it.security.clone()).unwrap_or_default();
     let has_tls = security.tls.is_on();
-    let is_restricted = seen.inspection.policy_restricts_clients.is(&true)
-        || seen
-            .ensemble()
-            .is_some_and(|it| it.security.has_client_credentials() || !it.allow_from.is_empty());
+    let may_be_restricted = match seen.ensemble() {
+        Some(it) => it.security.has_client_credentials() || !it.allow_from.is_empty(),
+        None => !seen.inspection.policy_restricts_clients.is(&false),
+    };
     command!("kubectl zk create {}", seen.name)
         .flag("--replicas", (0 < voters).then_some(voters))
         .args(has_tls.then(|| format!("--tls={}", security.tls.as_str())))
@@ -170,7 +170,7 @@ pub(crate) fn create_as_observed(seen: &Observed) -> Suggestion {
             "--require-auth",
             security.require_auth.map(AuthScheme::as_str),
         )
-        .arg_if(has_tls || is_restricted, "FLAGS")
+        .arg_if(has_tls || may_be_restricted, "FLAGS")
 }
 
 /// Reports managed StatefulSets without an intent. Either a delete raced with a create, or the

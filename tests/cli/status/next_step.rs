@@ -346,6 +346,17 @@ async fn a_lost_intent_does_not_open_the_network_policy() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_lost_intent_does_not_open_a_network_policy_that_cannot_be_read() {
+    let world = World::default();
+    let create = "create zk --allow-from app=kafka --no-wait";
+    world.zk(create).await.succeeded();
+    delete_intent(&world);
+    world.api.deny("list networkpolicies.networking.k8s.io");
+    let command = next_command(&world).await;
+    assert_eq!(command, "kubectl zk create zk --replicas 3 FLAGS");
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_network_policy_that_blocks_the_election_comes_before_a_quorum_repair() {
     let world = applied("").await;
     let deny = json!({"metadata": {"name": "deny"}, "spec": {"podSelector": {}, "policyTypes": ["Ingress"]}});
