@@ -19,6 +19,7 @@ use crate::plan::incident;
 use crate::plan::refusal::Refusal;
 
 /// Describes an operation for error messages.
+#[derive(Clone)]
 pub(crate) struct Attempt<'a> {
     /// Completes "cannot WHAT ensemble zk".
     pub(crate) action: &'a str,
