@@ -18,6 +18,7 @@ use crate::engine::ensemble_lookup::not_found;
 use crate::engine::ensemble_lookup::unless_deleted;
 use crate::engine::file_warning::warn_of_recreation;
 use crate::engine::lease;
+use crate::engine::lease::ChangeLease;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::refusal_error;
@@ -51,6 +52,10 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::workflow::change;
+use crate::workflow::change::LeaseRequest;
+use crate::workflow::change::Ready;
+use crate::workflow::change::Release;
 
 /// Examples and required permissions of `delete`. Permissions are listed in request order.
 pub(crate) const VERB: VerbSpec = VerbSpec {
@@ -186,14 +191,15 @@ pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit,
         .filter(|it| it.applied_record().is_some_and(|it| it.monitoring))
         .and_then(|it| it.ensemble().cloned());
     let (going, staying): (Vec<_>, Vec<_>) = objects.into_iter().partition(goes);
-    if args.dry_run == DryRun::None {
-        confirm(context, name, seen.as_ref(), &going, &staying)?;
-        delete(context, &args, seen, &goal, &attempt).await?;
-    } else if args.dry_run == DryRun::Server {
-        for object in &going {
-            context.cluster.remove(object, true).await?;
-        }
-    }
+    delete(
+        context,
+        &args,
+        seen.as_ref(),
+        (&going, &staying),
+        goal,
+        &attempt,
+    )
+    .await?;
     for object in &going {
         context
             .ui
@@ -227,21 +233,36 @@ pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit,
     Ok(Exit::Success)
 }
 
-/// Acquires the lease, marks the retained disks and deletes the rest. Remains without an intent
-/// need no lease.
+/// Marks the retained disks and deletes the rest. Remains without an intent need no lease.
 async fn delete(
     context: &Context<'_>,
     args: &DeleteArgs,
-    seen: Option<Observed>,
-    goal: &ChangeGoal,
+    seen: Option<&Observed>,
+    (going, staying): (&[OwnedObject], &[OwnedObject]),
+    goal: ChangeGoal,
     attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
-    let Some(seen) = seen.filter(Observed::is_managed) else {
-        return stages::run(context, args, None, &BTreeSet::new()).await;
+    let validate = async {
+        if args.dry_run == DryRun::Server {
+            for object in going {
+                context.cluster.remove(object, true).await?;
+            }
+        }
+        Ok(())
     };
-    let lease = lease::acquire(context, &seen.name, goal, FenceScope::Disks, attempt).await?;
-    lease.mark_begun();
-    let work = async {
+    let prepare = async {
+        confirm(context, &args.name, seen, going, staying)?;
+        if !seen.is_some_and(Observed::is_managed) {
+            Box::pin(stages::run(context, args, None, &BTreeSet::new())).await?;
+            return Ok(Ready::Done(()));
+        }
+        Ok(Ready::Acquire(LeaseRequest {
+            fence: FenceScope::Disks,
+            ..LeaseRequest::new(context, &args.name, goal, attempt.clone())
+        }))
+    };
+    let perform = async |lease: &ChangeLease<'_>| {
+        lease.mark_begun();
         let now = context
             .cluster
             .observe(&args.name, ProbeOptions::default())
@@ -251,9 +272,11 @@ async fn delete(
         }
         seal_retained_disks(context, now.as_ref(), args.delete_data).await?;
         let going = now.map(|now| now.losing_disks()).unwrap_or_default();
-        stages::run(context, args, Some(&lease), &going).await
+        stages::run(context, args, Some(lease), &going).await
     };
-    lease.abandon_on_error(Box::pin(work)).await
+    let is_dry_run = args.dry_run != DryRun::None;
+    change::run(is_dry_run, validate, prepare, perform, Release::ByWork).await?;
+    Ok(())
 }
 
 /// Names the servers' disks that no deletion covers.
