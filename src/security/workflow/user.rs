@@ -9,7 +9,6 @@ mod servers;
 
 use std::time::Duration;
 
-use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::driver::control_loop::reconcile;
 use crate::engine::file_warning::warn_if_declared;
@@ -34,6 +33,10 @@ use crate::security::workflow::user::account::attempt;
 use crate::security::workflow::user::preflight::Survey;
 use crate::security::workflow::user::reconciler::UserReconciler;
 use crate::workflow::backup_schedule::keep_working;
+use crate::workflow::change;
+use crate::workflow::change::LeaseRequest;
+use crate::workflow::change::Ready;
+use crate::workflow::change::Release;
 
 /// The time for the walks over the ACLs, which `--timeout` does not limit.
 const WALK_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
@@ -105,23 +108,9 @@ async fn perform(
     let survey = Box::pin(preflight::check(account, &steps)).await?;
     let state = survey.complete(account.state.clone());
     let steps = predict(&change.goal.action, state).map_err(|it| account.refusal_error(it))?;
-    if change.dry_run != DryRun::None {
-        for step in &steps {
-            context.ui.data(&format!("{step}\n"))?;
-        }
-        let suffix = change.dry_run.suffix();
-        context.ui.status(&format!("nothing was changed{suffix}"));
+    let result = Box::pin(run_steps(account, &survey, &steps, writes, restarts)).await?;
+    if result.is_none() {
         return Ok(());
-    }
-    if writes {
-        let patience = if restarts {
-            Duration::ZERO
-        } else {
-            context.fit_timeout(change.timeout, &account.seen)
-        };
-        Box::pin(run_with_lease(account, &survey, patience)).await?;
-    } else if !steps.is_empty() {
-        Box::pin(servers::log_in(account, None)).await?;
     }
     report(account, &steps);
     if change.goal.action == UserAction::DropOldPassword
@@ -167,54 +156,69 @@ async fn withdraw_if_void(account: &Account<'_>, refusal: UserRefusal) -> Result
     }
 }
 
-async fn run_with_lease(
+/// Unless the change `writes`, it only tries the login. A dry run has no result.
+async fn run_steps(
     account: &Account<'_>,
     survey: &Survey,
-    patience: Duration,
-) -> Result<(), Error> {
+    steps: &[UserStep],
+    writes: bool,
+    restarts: bool,
+) -> Result<Option<()>, Error> {
     let Account {
         context,
         change,
         seen,
         ..
     } = account;
-    if let Some(other) = &seen.change
-        && conflict::can_wait_for_turn(seen)
-        && !account.is_resumed()
-    {
-        context.ui.status(&format!(
-            "waiting for another change of ensemble {}: {}",
-            seen.name,
-            other.describe(seen.now)
-        ));
-    }
-    let goal = ChangeGoal::of_user(&change.goal);
-    let lease = lease::acquire_within(
-        context,
-        &change.name,
-        &goal,
-        FenceScope::All,
-        &attempt(),
-        patience,
-    )
-    .await?;
-    let work = async {
-        let reconciler = UserReconciler::new(account, &lease, survey);
-        let timeout = change.timeout.saturating_add(WALK_TIMEOUT);
-        reconcile(
-            context.ui,
-            Some(&lease),
-            &Pace::default(),
-            timeout,
-            reconciler,
-        )
-        .await?;
-        lease.hand_back().await
+    let show = async {
+        for step in steps {
+            context.ui.data(&format!("{step}\n"))?;
+        }
+        let suffix = change.dry_run.suffix();
+        context.ui.status(&format!("nothing was changed{suffix}"));
+        Ok(())
     };
-    let result = lease.abandon_on_error(Box::pin(work)).await;
+    let prepare = async {
+        if !writes {
+            if !steps.is_empty() {
+                Box::pin(servers::log_in(account, None)).await?;
+            }
+            return Ok(Ready::Done(()));
+        }
+        let patience = if restarts {
+            Duration::ZERO
+        } else {
+            context.fit_timeout(change.timeout, seen)
+        };
+        if let Some(other) = &seen.change
+            && conflict::can_wait_for_turn(seen)
+            && !account.is_resumed()
+        {
+            context.ui.status(&format!(
+                "waiting for another change of ensemble {}: {}",
+                seen.name,
+                other.describe(seen.now)
+            ));
+        }
+        let goal = ChangeGoal::of_user(&change.goal);
+        Ok(Ready::Acquire(LeaseRequest {
+            patience,
+            ..LeaseRequest::new(context, &change.name, goal, attempt())
+        }))
+    };
+    let mut has_begun = false;
+    let perform = async |lease: &ChangeLease<'_>| {
+        has_begun = true;
+        let reconciler = UserReconciler::new(account, lease, survey);
+        let timeout = change.timeout.saturating_add(WALK_TIMEOUT);
+        let pace = Pace::default();
+        reconcile(context.ui, Some(lease), &pace, timeout, reconciler).await
+    };
+    let is_dry_run = change.dry_run != DryRun::None;
+    let result = change::run(is_dry_run, show, prepare, perform, Release::HandBack).await;
     result.map_err(|error| match error.kind {
         Kind::Interrupted | Kind::Terminated | Kind::Deadline | Kind::Cluster
-            if error.hints.is_empty() =>
+            if has_begun && error.hints.is_empty() =>
         {
             error.hint(RUN_AGAIN)
         }
