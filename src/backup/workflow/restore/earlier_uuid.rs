@@ -8,15 +8,11 @@ use crate::backup::cluster::in_place_objects::set_identity_uuid;
 use crate::backup::workflow::restore::executor::hand_over_to_create;
 use crate::backup::workflow::restore::executor::ignore_stale;
 use crate::cluster::change::apply::options::ApplyOptions;
-use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::lease;
 use crate::engine::lease::ChangeLease;
-use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
-use crate::ensemble::announcement::ChangeGoal;
-use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -57,26 +53,22 @@ pub(super) async fn take(
     context: &Context<'_>,
     ensemble: &Ensemble,
     confirmed: &EarlierUuid,
-    attempt: &Attempt<'_>,
+    lease: &ChangeLease<'_>,
     timeout: Duration,
 ) -> Result<(), Error> {
-    let (name, goal) = (&ensemble.name, ChangeGoal::of(Operation::Create));
-    let lease = lease::acquire(context, name, &goal, FenceScope::All, attempt).await?;
+    let name = &ensemble.name;
     let work = async {
-        let now = require_managed(context, name, attempt.action).await?;
+        let now = require_managed(context, name, "repair").await?;
         let Some(earlier) = EarlierUuid::of(&now).filter(|it| it == confirmed) else {
             let text = format!("nothing was changed: the disks of ensemble {name} have changed");
             return Err(Error::new(Kind::Refused, text));
         };
         lease.mark_begun();
-        poll::until(timeout, || advance(context, ensemble, &earlier, &lease)).await?;
-        hand_over_to_create(&lease).await
+        poll::until(timeout, || advance(context, ensemble, &earlier, lease)).await?;
+        hand_over_to_create(lease).await
     };
     let status = context.in_namespace(&command!("kubectl zk status {}", name));
-    lease
-        .abandon_on_error(Box::pin(work))
-        .await
-        .map_err(|it| it.hint(status))
+    Box::pin(work).await.map_err(|it| it.hint(status))
 }
 
 /// Takes one step, and returns `Some` after the last.

@@ -1,5 +1,5 @@
-//! Replaces an existing ensemble's data with a backup or the newest surviving disk. Orders the
-//! confirmation, the change lease, the seeding and the restart.
+//! Replaces an existing ensemble's data with a backup or the newest surviving disk, and starts
+//! its servers again.
 
 use std::time::Duration;
 
@@ -18,7 +18,6 @@ use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::backup::workflow::restore::safety_backup;
 use crate::backup::workflow::restore::settings_for_data;
 use crate::backup::workflow::restore::step_report::StepReport;
-use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::incident_hints;
@@ -48,6 +47,10 @@ use crate::plan::restore::RestoreState;
 use crate::plan::restore::UndoRefusal;
 use crate::plan::restore::earlier_uuid::EarlierUuid;
 use crate::plan::restore::step::RestoreStep;
+use crate::workflow::change;
+use crate::workflow::change::LeaseRequest;
+use crate::workflow::change::Ready;
+use crate::workflow::change::Release;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::credentials::required_secrets;
@@ -107,7 +110,7 @@ impl InPlaceRestore<'_> {
         if goal == ChangeGoal::of(Operation::Quorum)
             && let Some(earlier) = EarlierUuid::of(&seen)
         {
-            return Box::pin(self.take_uuid(&seen, &earlier, &attempt)).await;
+            return Box::pin(self.take_uuid(&seen, &earlier, attempt)).await;
         }
         let consequences = if phase == Phase::Fresh {
             self.preflight(&goal, &seen, backup.as_ref(), what).await?
@@ -122,14 +125,14 @@ impl InPlaceRestore<'_> {
             access.print();
             confirmed = access.repair();
         }
-        if self.report.is_dry_run() {
-            return self.preview(&goal, &seen, state, &consequences).await;
-        }
-        // Prompt even when resuming, because the servers may have served clients since.
-        self.confirm_and_back_up(&goal, &seen, &consequences)
-            .await?;
-        let lease = lease::acquire(context, self.name, &goal, FenceScope::All, &attempt).await?;
-        let work = async {
+        let show = self.preview(&goal, &seen, state, &consequences);
+        let prepare = async {
+            // Prompt even when resuming, because the servers may have served clients since.
+            Box::pin(self.confirm_and_back_up(&goal, &seen, &consequences)).await?;
+            let request = LeaseRequest::new(context, self.name, goal.clone(), attempt);
+            Ok(Ready::Acquire(request))
+        };
+        let perform = async |lease: &ChangeLease<'_>| {
             let now = require_managed(context, self.name, what).await?;
             if phase == Phase::Fresh {
                 preflight::check_refusal(context, self.refusal(&goal, &seen, &now), &now, what)?;
@@ -146,32 +149,48 @@ impl InPlaceRestore<'_> {
                 self.write_users(&now, backup, &confirmed).await?;
                 backup.repair_acls(&confirmed)?;
             }
-            self.seed(&lease, &now, backup).await
+            self.seed(lease, &now, backup).await
         };
-        let uuid = lease.abandon_on_error(Box::pin(work)).await?;
-        self.start_with_new_data(uuid).await
+        let is_dry_run = self.report.is_dry_run();
+        match Box::pin(change::run(
+            is_dry_run,
+            show,
+            prepare,
+            perform,
+            Release::ByWork,
+        ))
+        .await?
+        {
+            Some(uuid) => self.start_with_new_data(uuid).await,
+            None => Ok(Exit::Success),
+        }
     }
 
     async fn take_uuid(
         &self,
         seen: &Observed,
         earlier: &EarlierUuid,
-        attempt: &Attempt<'_>,
+        attempt: Attempt<'_>,
     ) -> Result<Exit, Error> {
         let (context, ensemble) = (self.context, intent(seen)?);
         preflight::check_can_finish(context, ensemble, &self.flags.save_to).await?;
         let consequences = earlier_uuid::consequences(ensemble, earlier);
-        if self.report.is_dry_run() {
+        let show = async {
             preflight::warn(context, seen, "would replace", &consequences);
-        } else {
-            preflight::confirm_by_name(
-                context,
-                seen,
-                &consequences,
-                self.flags.confirm.as_deref(),
-            )?;
-            earlier_uuid::take(context, ensemble, earlier, attempt, self.timeout).await?;
-        }
+            Ok(())
+        };
+        let prepare = async {
+            let typed = self.flags.confirm.as_deref();
+            preflight::confirm_by_name(context, seen, &consequences, typed)?;
+            let goal = ChangeGoal::of(Operation::Create);
+            let request = LeaseRequest::new(context, self.name, goal, attempt);
+            Ok(Ready::Acquire(request))
+        };
+        let perform = async |lease: &ChangeLease<'_>| {
+            earlier_uuid::take(context, ensemble, earlier, lease, self.timeout).await
+        };
+        let is_dry_run = self.report.is_dry_run();
+        change::run(is_dry_run, show, prepare, perform, Release::ByWork).await?;
         self.report.record(earlier_uuid::steps(earlier));
         self.start(None, RestoreStep::StartWithOldData).await
     }
@@ -213,7 +232,7 @@ impl InPlaceRestore<'_> {
         seen: &Observed,
         state: RestoreState,
         consequences: &str,
-    ) -> Result<Exit, Error> {
+    ) -> Result<(), Error> {
         let context = self.context;
         if let Some(typed) = &self.flags.confirm {
             preflight::check_typed_name(self.name, typed)?;
@@ -227,7 +246,7 @@ impl InPlaceRestore<'_> {
         self.report
             .record(self.backs_up(seen).then(|| self.backup_step()));
         self.report.record(steps);
-        Ok(Exit::Success)
+        Ok(())
     }
 
     fn backup_step(&self) -> RestoreStep {
