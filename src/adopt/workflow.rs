@@ -23,7 +23,6 @@ use crate::adopt::workflow::healing::Healing;
 use crate::adopt::workflow::options::ADOPT_NEEDS;
 use crate::adopt::workflow::options::AdoptOptions;
 use crate::cluster::change::apply::options::ApplyOptions;
-use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::change::lease_and_fencing::annotation;
 use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::observe::adoption::new_servers;
@@ -66,6 +65,10 @@ use crate::rights::requirement::IfDenied;
 use crate::ui::Format;
 use crate::view::status::EnsembleStatus;
 use crate::view::steps::StepsView;
+use crate::workflow::change;
+use crate::workflow::change::LeaseRequest;
+use crate::workflow::change::Ready;
+use crate::workflow::change::Release;
 use crate::workflow::guard;
 use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
@@ -118,35 +121,28 @@ pub(crate) async fn run(
             "adopted"
         },
     );
-    if options.is_dry_run() {
-        let steps = Box::pin(remaining_steps(context, options, &ensemble)).await?;
-        return report(
-            context,
-            options,
-            name,
-            steps,
-            Ok(format!("{outcome} {}", options.source)),
-        );
-    }
-    if logins.is_some() && !options.observe_only {
-        confirm(context, options, &ensemble)?;
-    }
     let steps: RefCell<Vec<AdoptStep>> = RefCell::default();
-    let done = format!("{outcome} {}", options.source);
-    if is_enabling_tls(context, &ensemble).await? {
-        let result = Box::pin(conclude(context, options, &ensemble, &steps)).await;
-        report(context, options, name, steps.take(), result.map(|()| done))?;
-        return Box::pin(print_result(context, options, &ensemble)).await;
-    }
-    let lease = match &existing {
-        Some(_) => take_over(context, options, name).await?,
-        None => reserve(context, options, &ensemble).await?,
+    let show = async {
+        steps.replace(Box::pin(remaining_steps(context, options, &ensemble)).await?);
+        Ok(())
     };
-    let work = async {
-        if let Some(healing) = &healing {
-            Box::pin(healing.apply(context, options, &lease)).await?;
+    let prepare = async {
+        if logins.is_some() && !options.observe_only {
+            confirm(context, options, &ensemble)?;
         }
-        save_settings(context, options, existing.as_ref(), &ensemble, &lease).await?;
+        Ok(if is_enabling_tls(context, &ensemble).await? {
+            Ready::Done(Box::pin(conclude(context, options, &ensemble, &steps)).await)
+        } else if existing.is_some() {
+            Ready::Acquire(lease_request(context, options, name))
+        } else {
+            Ready::Held(reserve(context, options, &ensemble).await?.into())
+        })
+    };
+    let work = async |lease: &ChangeLease<'_>| {
+        if let Some(healing) = &healing {
+            Box::pin(healing.apply(context, options, lease)).await?;
+        }
+        save_settings(context, options, existing.as_ref(), &ensemble, lease).await?;
         if let Some(logins) = &logins {
             context
                 .cluster
@@ -154,18 +150,26 @@ pub(crate) async fn run(
                 .await?;
             login_secrets::store(context, logins, &ensemble).await?;
         }
-        let seen = Box::pin(reconciler::drive(context, options, name, &lease, &steps)).await?;
+        let seen = Box::pin(reconciler::drive(context, options, name, lease, &steps)).await?;
         if options.observe_only {
             Ok(())
         } else {
-            Box::pin(take_ownership(context, options, &seen, &lease, &steps)).await
+            Box::pin(take_ownership(context, options, &seen, lease, &steps)).await
         }
     };
-    let result = match Box::pin(work).await {
-        Ok(()) => Ok(()),
-        Err(error) => Err(Box::pin(after_failure(context, options, name, &lease, error)).await),
+    // The failure of a step is a result, which is reported with the steps before it.
+    let perform = async |lease: &ChangeLease<'_>| {
+        Ok(match Box::pin(work(lease)).await {
+            Ok(()) => Ok(()),
+            Err(error) => Err(Box::pin(after_failure(context, options, name, lease, error)).await),
+        })
     };
-    lease.abandon().await;
+    let done = format!("{outcome} {}", options.source);
+    let is_dry_run = options.is_dry_run();
+    let result = change::run(is_dry_run, show, prepare, perform, Release::Abandon);
+    let Some(result) = Box::pin(result).await? else {
+        return report(context, options, name, steps.take(), Ok(done));
+    };
     report(context, options, name, steps.take(), result.map(|()| done))?;
     Box::pin(print_result(context, options, &ensemble)).await
 }
@@ -255,17 +259,18 @@ pub(crate) async fn run_undo(context: &Context<'_>, options: &AdoptOptions) -> R
             options.source
         );
         context.confirm(&question, "changed")?;
-        let lease = take_over(context, options, name).await?;
-        let undone = lease
-            .abandon_on_error(Box::pin(undo::undo(context, options, name, &lease)))
-            .await;
-        undone.map_err(|error| {
-            if error.kind == Kind::Refused {
-                error
-            } else {
-                error.hint(RUN_AGAIN)
-            }
-        })?;
+        let work = async |lease: &ChangeLease<'_>| {
+            let undone = Box::pin(undo::undo(context, options, name, lease)).await;
+            undone.map_err(|error| {
+                if error.kind == Kind::Refused {
+                    error
+                } else {
+                    error.hint(RUN_AGAIN)
+                }
+            })
+        };
+        let request = lease_request(context, options, name);
+        request.hold(work, Release::ByWork).await?;
     }
     report(
         context,
@@ -450,24 +455,17 @@ async fn reserve<'a>(
     Ok(ChangeLease::new(context, &ensemble.name, change, true))
 }
 
-/// Acquires the lease under a new id, so that any other run stops before its next step.
-async fn take_over<'a>(
+/// Any other run of the adoption stops before its next step.
+fn lease_request<'a>(
     context: &'a Context<'a>,
     options: &AdoptOptions,
     name: &'a EnsembleName,
-) -> Result<ChangeLease<'a>, Error> {
-    let attempt = Attempt::of("change");
-    let lease = Box::pin(lease::acquire(
-        context,
-        name,
-        &ChangeGoal::adoption(options.source.as_str()),
-        FenceScope::All,
-        &attempt,
-    ))
-    .await?;
-    lease.reannounce(lease.change()).await?;
-    lease.fence(FenceScope::All).await?;
-    Ok(lease)
+) -> LeaseRequest<'a> {
+    let goal = ChangeGoal::adoption(options.source.as_str());
+    LeaseRequest {
+        preempts: true,
+        ..LeaseRequest::new(context, name, goal, Attempt::of("change"))
+    }
 }
 
 /// Stores this run's settings, unless another run has changed the intent since it was read. Two
