@@ -1,5 +1,6 @@
 //! Creates an ensemble, or completes a partial one, until its servers report a quorum.
 
+use std::cell::Cell;
 use std::time::Duration;
 
 use crate::cluster::change::apply::options::ApplyOptions;
@@ -20,15 +21,19 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::plan::members::unfinished::has_pending_joiner;
 use crate::ui::Format;
 use crate::ui::render;
+use crate::workflow::change;
+use crate::workflow::change::Ready;
+use crate::workflow::change::Release;
 use crate::workflow::create::apply::apply_objects;
 use crate::workflow::create::options::CreateOptions;
-use crate::workflow::create::reserve_name::reserve;
+use crate::workflow::create::reserve_name::Checked;
 use crate::workflow::create::restored_disk_checks::require_restored_uuid;
 use crate::workflow::create::resume_checks::require_sealed_and_idle;
 use crate::workflow::credentials::required_secrets;
@@ -45,20 +50,39 @@ mod restored_disk_checks;
 mod resume_checks;
 mod retained_settings;
 
+/// The number of attempts when racing with other commands.
+const MAX_ATTEMPTS: usize = 5;
+
 /// Creates or completes the ensemble for a known desired state.
 pub(crate) async fn converge(
     context: &Context<'_>,
     ensemble: Ensemble,
     mut options: CreateOptions,
 ) -> Result<Exit, Error> {
-    loop {
-        if let Some(exit) = Box::pin(attempt(context, &ensemble, &options)).await? {
-            return Ok(exit);
+    let mut attempts = 0;
+    while attempts < MAX_ATTEMPTS {
+        attempts += 1;
+        let Some(checked) = Box::pin(reserve_name::check(context, &ensemble, &options)).await?
+        else {
+            continue;
+        };
+        match Box::pin(attempt(context, &ensemble, &options, &checked)).await? {
+            Outcome::Finished(exit) => return Ok(exit),
+            Outcome::LostRace => {}
+            Outcome::Preempted => {
+                // The other command may not have created all missing objects.
+                Box::pin(require_sealed_and_idle(context, &ensemble.name)).await?;
+                (options.discard_data, options.must_exist, attempts) = (false, true, 0);
+            }
         }
-        // The other command may not have created all missing objects.
-        Box::pin(require_sealed_and_idle(context, &ensemble.name)).await?;
-        (options.discard_data, options.must_exist) = (false, true);
     }
+    Err(Error::new(
+        Kind::Cluster,
+        format!(
+            "ConfigMap {} keeps appearing and disappearing: is someone else creating or deleting this ensemble?",
+            ensemble.name
+        ),
+    ))
 }
 
 /// Refuses an ensemble that the existing objects or disks are in the way of.
@@ -73,45 +97,77 @@ pub(crate) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<
     Ok(())
 }
 
-/// Returns `None` if another command ended the change before all objects were applied.
+enum Outcome {
+    Finished(Exit),
+    /// Another command wrote the intent first, so the checks are out of date.
+    LostRace,
+    /// Another command ended the change before all objects were applied.
+    Preempted,
+}
+
 async fn attempt(
     context: &Context<'_>,
     ensemble: &Ensemble,
     options: &CreateOptions,
-) -> Result<Option<Exit>, Error> {
+    checked: &Checked,
+) -> Result<Outcome, Error> {
     let apply_options = ApplyOptions {
         force: options.force_conflicts,
         dry_run: options.dry_run == DryRun::Server,
         ..ApplyOptions::default()
     };
-    let reservation = Box::pin(reserve(context, ensemble, options, apply_options)).await?;
-    let Some(lease) = &reservation.lease else {
-        apply_objects(context, &reservation, options, apply_options).await?;
-        return Ok(Some(Exit::Success));
+    let planned = (&checked.begin, &checked.found);
+    let show = async {
+        let created = reserve_name::rehearse(context, &checked.found, apply_options).await?;
+        Box::pin(apply_objects(
+            context,
+            planned,
+            created,
+            options,
+            apply_options,
+        ))
+        .await?;
+        Ok(())
     };
-    let id = lease.id();
-    let apply_options = ApplyOptions {
-        held: Some(lease.fence_token(&id)),
-        ..apply_options
-    };
-    let work = async {
-        let Some(since) = apply_objects(context, &reservation, options, apply_options).await?
-        else {
-            return Ok(None);
+    let created = Cell::default();
+    let prepare = async {
+        let reserved = Box::pin(reserve_name::reserve(context, checked, apply_options));
+        let Some((change, made)) = reserved.await? else {
+            return Ok(Ready::Done(Outcome::LostRace));
         };
-        if !reservation.begin.taken_back.is_empty() {
-            remove_helper_pod(context, &ensemble.name, lease).await;
-            retained_settings::warn_of_unusable_secret(context, &reservation.found.ensemble).await;
-        }
-        if !options.wait {
-            return exit_without_waiting(context, &reservation.found, lease)
-                .await
-                .map(Some);
-        }
-        let finished = Box::pin(finish(context, &reservation.found, since, options, lease));
-        finished.await.map(Some)
+        created.set(made);
+        let lease = ChangeLease::new(context, &ensemble.name, change, true);
+        Ok(Ready::Held(lease.into()))
     };
-    lease.abandon_on_error(Box::pin(work)).await
+    let perform = async |lease: &ChangeLease<'_>| {
+        let again =
+            reserve_name::fence_and_replan(context, lease, &checked.found, ensemble, options);
+        let again = Box::pin(again).await?;
+        let (begin, found) = again.as_ref().map_or(planned, |it| (&it.0, &it.1));
+        let id = lease.id();
+        let held = ApplyOptions {
+            held: Some(lease.fence_token(&id)),
+            ..apply_options
+        };
+        let applied = apply_objects(context, (begin, found), created.take(), options, held);
+        let Some(since) = applied.await? else {
+            return Ok(Outcome::Preempted);
+        };
+        if !begin.taken_back.is_empty() {
+            remove_helper_pod(context, &ensemble.name, lease).await;
+            retained_settings::warn_of_unusable_secret(context, &found.ensemble).await;
+        }
+        Ok(Outcome::Finished(if options.wait {
+            Box::pin(finish(context, found, since, options, lease)).await?
+        } else {
+            exit_without_waiting(context, found, lease).await?
+        }))
+    };
+    let is_dry_run = options.dry_run != DryRun::None;
+    let outcome = change::run(is_dry_run, show, prepare, perform, Release::ByWork);
+    Ok(Box::pin(outcome)
+        .await?
+        .unwrap_or(Outcome::Finished(Exit::Success)))
 }
 
 /// A restore whose intent was deleted has left a pod that would keep its claim from being replaced.

@@ -18,20 +18,20 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::plan::create::start_resume_or_refuse::Begin;
 use crate::workflow::backup_schedule;
 use crate::workflow::create::options::CreateOptions;
-use crate::workflow::create::reserve_name::Reservation;
 use crate::workflow::credentials::required_secrets;
 
 /// Creates the missing objects and prints the result. Returns the Unix time at which the servers'
-/// dependencies existed, or `None` if the lease was lost.
+/// dependencies existed, or `None` if the lease was lost. `created` has the intent, if that is new.
 pub(super) async fn apply_objects(
     context: &Context<'_>,
-    reservation: &Reservation<'_>,
+    (begin, found): (&Begin, &Preflight),
+    created: Vec<AppliedObject>,
     options: &CreateOptions,
     apply_options: ApplyOptions<'_>,
 ) -> Result<Option<i64>, Error> {
-    let (begin, found) = (&reservation.begin, &reservation.found);
     let name = &found.ensemble.name;
     // With a distant API server, the writes take several seconds.
     if context.ui.can_redraw() && !apply_options.dry_run && !found.existing.sealed {
@@ -89,7 +89,7 @@ pub(super) async fn apply_objects(
         }
     };
     context.print_api_warnings();
-    let made: Vec<AppliedObject> = reservation.created.iter().cloned().chain(rest).collect();
+    let made: Vec<AppliedObject> = created.into_iter().chain(rest).collect();
     print_apply_summary(context, name, &made, options.dry_run);
     if let Some(output) = options.output.as_ref().filter(|it| !it.is_human_readable()) {
         let namespace = Some(context.cluster.namespace.as_str());

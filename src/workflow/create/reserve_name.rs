@@ -1,5 +1,4 @@
-//! The first phase of `create`: reads the existing objects, consults the planner, and reserves the
-//! name.
+//! The start of `create`: reads the existing objects, consults the planner, and reserves the name.
 
 use std::cell::RefCell;
 
@@ -27,7 +26,6 @@ use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::dry_run::DryRun;
 use crate::flags::security::check_security;
 use crate::manifest::config_maps;
 use crate::plan::conflict::Resolution;
@@ -45,104 +43,81 @@ use crate::workflow::create::restored_disk_checks::require_restored_settings;
 use crate::workflow::create::resume_checks::require_not_deleted;
 use crate::workflow::create::retained_settings;
 
-/// The number of attempts when racing with other commands.
-const MAX_ATTEMPTS: usize = 5;
-
-/// The result of the first phase of `create`.
-pub(crate) struct Reservation<'a> {
+/// A creation that has passed its checks.
+pub(super) struct Checked {
     /// The planner's decision.
-    pub(crate) begin: Begin,
+    pub(super) begin: Begin,
     /// The existing and the desired objects.
-    pub(crate) found: Preflight,
-    /// The intent, if this phase created it.
-    pub(crate) created: Vec<AppliedObject>,
-    /// The change lease, or `None` in a dry run.
-    pub(crate) lease: Option<ChangeLease<'a>>,
+    pub(super) found: Preflight,
+    resolution: Resolution,
 }
 
-/// Observes, plans and reserves the name. Retries after losing a race.
-pub(crate) async fn reserve<'a>(
-    context: &'a Context<'a>,
-    desired: &'a Ensemble,
+/// Observes and plans. Returns `None` after discarding data, so that the caller starts over.
+pub(super) async fn check(
+    context: &Context<'_>,
+    desired: &Ensemble,
     options: &CreateOptions,
-    apply_options: ApplyOptions<'_>,
-) -> Result<Reservation<'a>, Error> {
-    for _ in 0..MAX_ATTEMPTS {
-        let found = preflight(context, desired, options).await?;
-        let ensemble = &found.ensemble;
-        require_not_deleted(context, &found, options).await?;
-        if options.discard_data
-            && discard_data::discard(context, &ensemble.name, &found.existing, options.dry_run)
-                .await?
-        {
-            continue;
-        }
-        let begin = plan_creation(context, &found).await?;
-        let resolution = check_create_conflict(context, desired, &found)?;
-        report_disk_reuse(context, &begin);
-        let name = &desired.name;
-        let announced = found.existing.change.as_ref();
-        let exists = exists(&found);
-        if !exists
-            && found.existing.claims.is_empty()
-            && !options.discard_data
-            && !ensemble.is_ephemeral()
-        {
-            Box::pin(released_volumes::check(context, ensemble, options.dry_run)).await?;
-        }
-        if !exists {
-            Box::pin(context.cluster.admit_client_service(ensemble)).await?;
-        }
-        if options.dry_run != DryRun::None {
-            let made = if exists {
-                Vec::new()
-            } else {
-                let intent = &found.objects.intent;
-                let made = context.cluster.create_intent(intent, apply_options).await?;
-                check_admission(context, &found).await?;
-                vec![made]
-            };
-            return Ok(Reservation {
-                begin,
-                found,
-                created: made,
-                lease: None,
-            });
-        }
-        // With an intent, a rerun would no longer conclude from a replaced disk that it must seal.
-        if begin.seal_first && !found.existing.is_bootstrapped() {
-            context.cluster.seal(ensemble, apply_options).await?;
-        }
-        let change = announcement_for(
-            context,
-            &ChangeGoal::of(Operation::Create),
-            &resolution,
-            announced,
-        )
-        .await?;
-        let Some(made) = announce(context, &found, &change, apply_options).await? else {
-            continue;
-        };
-        let lease = ChangeLease::new(context, name, change, true);
-        let again = Box::pin(fence_and_replan(context, &lease, &found, desired, options));
-        let (begin, found) = lease
-            .abandon_on_error(again)
-            .await?
-            .unwrap_or((begin, found));
-        return Ok(Reservation {
-            begin,
-            found,
-            created: made,
-            lease: Some(lease),
-        });
+) -> Result<Option<Checked>, Error> {
+    let found = preflight(context, desired, options).await?;
+    let ensemble = &found.ensemble;
+    require_not_deleted(context, &found, options).await?;
+    if options.discard_data
+        && discard_data::discard(context, &ensemble.name, &found.existing, options.dry_run).await?
+    {
+        return Ok(None);
     }
-    Err(Error::new(
-        Kind::Cluster,
-        format!(
-            "ConfigMap {} keeps appearing and disappearing: is someone else creating or deleting this ensemble?",
-            desired.name
-        ),
-    ))
+    let begin = plan_creation(context, &found).await?;
+    let resolution = check_create_conflict(context, desired, &found)?;
+    report_disk_reuse(context, &begin);
+    let exists = exists(&found);
+    if !exists
+        && found.existing.claims.is_empty()
+        && !options.discard_data
+        && !ensemble.is_ephemeral()
+    {
+        Box::pin(released_volumes::check(context, ensemble, options.dry_run)).await?;
+    }
+    if !exists {
+        Box::pin(context.cluster.admit_client_service(ensemble)).await?;
+    }
+    Ok(Some(Checked {
+        begin,
+        found,
+        resolution,
+    }))
+}
+
+/// The dry run of `reserve`. Returns the intent if it would be created.
+pub(super) async fn rehearse(
+    context: &Context<'_>,
+    found: &Preflight,
+    apply_options: ApplyOptions<'_>,
+) -> Result<Vec<AppliedObject>, Error> {
+    if exists(found) {
+        return Ok(Vec::new());
+    }
+    let intent = &found.objects.intent;
+    let made = context.cluster.create_intent(intent, apply_options).await?;
+    check_admission(context, found).await?;
+    Ok(vec![made])
+}
+
+/// Announces the creation, and also returns the intent if that is new. Returns `None` after losing
+/// a race.
+pub(super) async fn reserve(
+    context: &Context<'_>,
+    checked: &Checked,
+    apply_options: ApplyOptions<'_>,
+) -> Result<Option<(Announcement, Vec<AppliedObject>)>, Error> {
+    let (found, goal) = (&checked.found, ChangeGoal::of(Operation::Create));
+    // With an intent, a rerun would no longer conclude from a replaced disk that it must seal.
+    if checked.begin.seal_first && !found.existing.is_bootstrapped() {
+        context.cluster.seal(&found.ensemble, apply_options).await?;
+    }
+    let announced = found.existing.change.as_ref();
+    let change = announcement_for(context, &goal, &checked.resolution, announced).await?;
+    let made = announce(context, found, &change, apply_options).await?;
+    Ok(made.map(|made| (change, made)))
 }
 
 pub(super) fn exists(found: &Preflight) -> bool {
@@ -269,7 +244,7 @@ async fn validate_pod_template(
 /// Fences the existing objects if another change may be unfinished or has left disks, then observes
 /// again, because decisions must rest on the state after the fence. Returns `None` if the first
 /// decision stands.
-async fn fence_and_replan(
+pub(super) async fn fence_and_replan(
     context: &Context<'_>,
     lease: &ChangeLease<'_>,
     found: &Preflight,
