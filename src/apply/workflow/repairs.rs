@@ -12,10 +12,9 @@ use crate::apply::workflow::options::ApplyFlags;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::State;
-use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::change::write_desired_state::Written;
 use crate::engine::Context;
-use crate::engine::lease;
+use crate::engine::lease::ChangeLease;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
@@ -30,6 +29,8 @@ use crate::plan::guard::Transition;
 use crate::plan::unattended::ownership::foreign_change;
 use crate::plan::unattended::ownership::repairs_goal;
 use crate::poll;
+use crate::workflow::change::LeaseRequest;
+use crate::workflow::change::Release;
 use crate::workflow::guard::Guard;
 use crate::workflow::guard::network::policy_can_return;
 use crate::workflow::guard::verdict::Route;
@@ -149,14 +150,12 @@ pub(super) async fn apply(
     seen: &Observed,
     repairs: &Repairs,
 ) -> Result<bool, Error> {
-    let goal = repairs_goal();
     let attempt = Attempt {
         action: "configure",
         ..Attempt::members()
     };
-    let lease = lease::acquire(context, &seen.name, &goal, FenceScope::All, &attempt).await?;
-    let id = lease.id();
-    let work = async {
+    let request = LeaseRequest::new(context, &seen.name, repairs_goal(), attempt);
+    let work = async |lease: &ChangeLease<'_>| {
         // Another command may have run since the survey.
         let now = observe(context, &seen.name)
             .await?
@@ -164,6 +163,7 @@ pub(super) async fn apply(
         let Some((now, current)) = now.as_ref().zip(seen.ensemble()) else {
             return Ok(false);
         };
+        let id = lease.id();
         let options = ApplyOptions {
             held: Some(lease.fence_token(&id)),
             ..ApplyOptions::default()
@@ -208,8 +208,7 @@ pub(super) async fn apply(
         }
         Ok(true)
     };
-    let is_done = lease.abandon_on_error(Box::pin(work)).await?;
-    lease.release().await?;
+    let is_done = request.hold(work, Release::Clear).await?;
     if repairs
         .missing
         .iter()

@@ -5,9 +5,8 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::Secret;
 
-use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
-use crate::engine::lease;
+use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -19,6 +18,8 @@ use crate::ensemble::declaration::Declaration;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::user_records;
+use crate::workflow::change::LeaseRequest;
+use crate::workflow::change::Release;
 use crate::workflow::credentials::acl_rewrite;
 use crate::workflow::credentials::user_paths;
 use crate::workflow::credentials::user_paths::PathAcls;
@@ -112,14 +113,6 @@ impl Share<'_> {
             user: user.to_owned(),
             action: UserAction::Create(None),
         });
-        let lease = lease::acquire(
-            context,
-            &seen.name,
-            &goal,
-            FenceScope::All,
-            &Attempt::members(),
-        )
-        .await?;
         let work = async {
             let identity: Secret = context
                 .cluster
@@ -149,9 +142,8 @@ impl Share<'_> {
                 result => result,
             }
         };
-        lease
-            .abandon_on_error(lease.hold_during(Box::pin(work)))
-            .await?;
-        lease.hand_back().await
+        let work = async |lease: &ChangeLease<'_>| lease.hold_during(Box::pin(work)).await;
+        let request = LeaseRequest::new(context, &seen.name, goal, Attempt::members());
+        request.hold(work, Release::HandBack).await
     }
 }

@@ -9,9 +9,8 @@ use crate::apply::workflow::lookup::observe;
 use crate::cluster::change::delete::Kind;
 use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::change::delete::owned_object;
-use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
-use crate::engine::lease;
+use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
@@ -19,6 +18,8 @@ use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::observation::object_facts::is_blank_claim;
 use crate::poll;
+use crate::workflow::change::LeaseRequest;
+use crate::workflow::change::Release;
 
 /// Returns the claims if there are some, and none has ever had data or is meant to receive any.
 pub(super) async fn find(
@@ -45,18 +46,7 @@ pub(super) async fn remove(
     timeout: Duration,
 ) -> Result<(), Error> {
     let (cluster, name) = (context.cluster, &seen.name);
-    let lease = lease::acquire(
-        context,
-        name,
-        &ChangeGoal::of(Operation::Create),
-        FenceScope::All,
-        &Attempt::members(),
-    )
-    .await?;
-    context
-        .ui
-        .status("replace the claims, which have never had a volume");
-    let removed = poll::until(timeout, || async {
+    let remove_next = || async {
         let Some(now) = observe(context, name).await? else {
             return Ok(Some(()));
         };
@@ -79,9 +69,15 @@ pub(super) async fn remove(
             }
         }
         Ok(None)
-    });
-    lease
-        .abandon_on_error(lease.hold_during(Box::pin(removed)))
-        .await?;
-    lease.release().await
+    };
+    let work = async |lease: &ChangeLease<'_>| {
+        context
+            .ui
+            .status("replace the claims, which have never had a volume");
+        let removed = poll::until(timeout, remove_next);
+        lease.hold_during(Box::pin(removed)).await
+    };
+    let goal = ChangeGoal::of(Operation::Create);
+    let request = LeaseRequest::new(context, name, goal, Attempt::members());
+    request.hold(work, Release::Clear).await
 }
