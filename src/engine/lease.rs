@@ -43,22 +43,12 @@ use crate::plan::conflict::Resolution;
 use crate::plan::refusal::Refusal;
 use crate::poll;
 
-/// Announces a change and fences the objects that it relies on.
+/// Announces a change and fences the objects that it relies on. Waits up to `patience` for a running
+/// change that keeps the data. Only the runner calls it.
 ///
 /// # Errors
 /// A conflicting change is announced, the ensemble was deleted, or a request fails.
 pub(crate) async fn acquire<'a>(
-    context: &'a Context<'a>,
-    name: &'a EnsembleName,
-    goal: &ChangeGoal,
-    scope: FenceScope,
-    attempt: &Attempt<'_>,
-) -> Result<ChangeLease<'a>, Error> {
-    acquire_within(context, name, goal, scope, attempt, Duration::ZERO).await
-}
-
-/// Like `acquire`, but waits up to `patience` for a running change that keeps the data.
-pub(crate) async fn acquire_within<'a>(
     context: &'a Context<'a>,
     name: &'a EnsembleName,
     goal: &ChangeGoal,

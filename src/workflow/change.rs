@@ -144,8 +144,7 @@ impl<'a> LeaseRequest<'a> {
     async fn acquire(self) -> Result<ChangeLease<'a>, Error> {
         let (context, name, fence) = (self.context, self.name, self.fence);
         let (goal, attempt) = (&self.goal, &self.attempt);
-        let lease =
-            lease::acquire_within(context, name, goal, fence, attempt, self.patience).await?;
+        let lease = lease::acquire(context, name, goal, fence, attempt, self.patience).await?;
         if self.preempts {
             lease.reannounce(lease.change()).await?;
             lease.fence(fence).await?;

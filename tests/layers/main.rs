@@ -88,6 +88,7 @@ const ONE_PLACE: &[(&str, &str)] = &[
     ("stderr()", "ui"),
     ("comfy_table", "ui/format/table.rs"),
     ("ratatui::", "ui/live_table.rs"),
+    ("lease::acquire", "workflow/change.rs"),
     ("kube::", "cluster"),
     ("object_store::", "cluster/bucket"),
     ("kube_client::", "cluster"),
