@@ -9,7 +9,6 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::membership::Role;
-use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
 use crate::ensemble::suggestion::Suggestion;
@@ -184,8 +183,7 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     let kept = seen.disks.iter().any(|id| !seen.members.contains_key(id));
     let may_serve = |it: &Member| it.answer().is_some() || it.is_state_unknown();
     // With an identity, servers can have taken writes before the seal.
-    let may_have_run =
-        matches!(seen.inspection.identity, Fact::Known(Some(_))) && !seen.disks.is_empty();
+    let may_have_run = !seen.inspection.identity.is(&None) && !seen.disks.is_empty();
     let lives =
         kept || may_have_run || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
@@ -326,6 +324,8 @@ mod tests {
             member.probe = Probe::NotAsked;
             member.claim.as_mut().unwrap().marked = false;
         }
+        assert_eq!(finding_lines(&NO_INTENT, &seen), [lives], "unread identity");
+        seen.inspection.identity = Fact::Known(None);
         let torso = finding_lines(&NO_INTENT, &seen).remove(0);
         assert!(
             torso.ends_with("[kubectl zk delete zk --delete-data -n default]"),

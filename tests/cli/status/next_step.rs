@@ -356,6 +356,21 @@ async fn a_lost_intent_does_not_open_a_network_policy_that_cannot_be_read() {
     assert_eq!(command, "kubectl zk create zk --replicas 3 FLAGS");
 }
 
+/// Servers that have an identity can take writes before the seal.
+#[tokio::test(start_paused = true)]
+async fn a_lost_intent_is_no_reason_to_delete_disks_if_the_identity_cannot_be_read() {
+    let world = World::default();
+    for id in 1..=3 {
+        world.servers.set_behaviour(id, Behaviour::LacksQuorum);
+    }
+    world.zk("create zk --no-wait").await.succeeded();
+    delete_intent(&world);
+    let create = next_command(&world).await;
+    assert!(create.starts_with("kubectl zk create zk "), "{create}");
+    world.api.deny("get secrets");
+    assert_eq!(next_command(&world).await, create);
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_network_policy_that_blocks_the_election_comes_before_a_quorum_repair() {
     let world = applied("").await;
