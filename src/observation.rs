@@ -18,4 +18,5 @@ pub(crate) mod object_lists;
 pub(crate) mod object_summary;
 pub(crate) mod relabelled;
 pub(crate) mod service_routes;
+pub(crate) mod temporary_pod;
 pub(crate) mod third_party;

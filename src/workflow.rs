@@ -13,6 +13,6 @@ pub(crate) mod permissions;
 pub(crate) mod reused_directory;
 pub(crate) mod saved_tree;
 pub(crate) mod scale;
-pub(crate) mod trial_pod;
+pub(crate) mod temporary_pod;
 pub(crate) mod update;
 pub(crate) mod write_limits;

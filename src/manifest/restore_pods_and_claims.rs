@@ -67,7 +67,7 @@ pub(crate) struct FillParams<'a> {
 }
 
 /// The name of the helper pod's container.
-pub(crate) const CONTAINER: &str = "restore";
+const CONTAINER: &str = "restore";
 
 pub(crate) fn pod_name(name: &EnsembleName) -> String {
     name.restore_pod()

@@ -220,7 +220,7 @@ fn waiting(state: &ContainerState) -> Option<(String, String)> {
 }
 
 /// Returns the container's latest termination, from its current or previous state.
-fn last_termination(status: &ContainerStatus) -> Option<ContainerExit> {
+pub(super) fn last_termination(status: &ContainerStatus) -> Option<ContainerExit> {
     let ended = |state: &Option<ContainerState>| state.as_ref()?.terminated.clone();
     let end = ended(&status.state).or_else(|| ended(&status.last_state))?;
     Some(ContainerExit {

@@ -20,7 +20,6 @@ use crate::adopt::manifest::inherited_names::selector_of;
 use crate::adopt::manifest::inherited_names::service_patch;
 use crate::adopt::manifest::inherited_names::with_saved_selector;
 use crate::cluster::Cluster;
-use crate::cluster::Object;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
@@ -215,22 +214,11 @@ pub(crate) async fn delete_records(cluster: &Cluster, service: &str) -> Result<(
     cluster
         .delete_if_exists::<EndpointSlice>(&slice_name(service), &DeleteParams::default())
         .await?;
-    match delete_if_labelled::<Endpoints>(cluster, service, SKIP_MIRROR).await {
+    match cluster
+        .delete_if_labelled::<Endpoints>(service, SKIP_MIRROR)
+        .await
+    {
         Err(fault) if fault.is_forbidden() => Ok(()),
         result => result,
     }
-}
-
-pub(crate) async fn delete_if_labelled<K: Object>(
-    cluster: &Cluster,
-    name: &str,
-    label: &str,
-) -> Result<(), Fault> {
-    let live: Option<K> = cluster.get(name).await?;
-    if live.is_some_and(|it| it.labels().contains_key(label)) {
-        cluster
-            .delete_if_exists::<K>(name, &DeleteParams::background())
-            .await?;
-    }
-    Ok(())
 }

@@ -5,7 +5,6 @@ use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::discovery::v1::EndpointSlice;
 use kube::api::DeleteParams;
 
-use crate::adopt::cluster::names::delete_if_labelled;
 use crate::adopt::cluster::names::delete_records;
 use crate::adopt::cluster::names::endpoints_denial;
 use crate::adopt::manifest::trials::TRIAL;
@@ -52,7 +51,7 @@ pub(crate) async fn delete_trials(
     let name = name.adoption();
     if let Some(service) = adoption.source.headless_service() {
         delete_records(cluster, &name).await?;
-        delete_if_labelled::<Service>(cluster, &name, TRIAL).await?;
+        cluster.delete_if_labelled::<Service>(&name, TRIAL).await?;
         // An interrupted run of an earlier release may have left this record.
         cluster
             .delete_if_exists::<EndpointSlice>(
@@ -61,5 +60,7 @@ pub(crate) async fn delete_trials(
             )
             .await?;
     }
-    delete_if_labelled::<StatefulSet>(cluster, &name, TRIAL).await
+    cluster
+        .delete_if_labelled::<StatefulSet>(&name, TRIAL)
+        .await
 }

@@ -3,7 +3,6 @@
 
 use std::time::Duration;
 
-use k8s_openapi::api::core::v1::Pod;
 use tokio::time::Instant;
 
 use crate::adopt::cluster::trials::add_test_record;
@@ -13,7 +12,6 @@ use crate::adopt::manifest::trials::dns_test_service;
 use crate::adopt::manifest::trials::image_puller;
 use crate::adopt::workflow::options::AdoptOptions;
 use crate::backup::take_safety_backup;
-use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::fault::Fault;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
@@ -21,15 +19,16 @@ use crate::engine::ids_and_passwords::change_id;
 use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
-use crate::ensemble::Observed;
 use crate::ensemble::adoption::Method;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::observation::object_facts;
+use crate::observation::temporary_pod::Stage;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::poll;
+use crate::workflow::temporary_pod::TemporaryPod;
 
 /// The time allowed for a new record to resolve. It exceeds the usual caching of a missing name.
 const DNS_TIMEOUT: Duration = Duration::from_secs(90);
@@ -116,25 +115,16 @@ pub(super) async fn pull_image(
     context: &Context<'_>,
     options: &AdoptOptions,
     ensemble: &Ensemble,
-    seen: &Observed,
+    pod: &TemporaryPod<'_>,
 ) -> Result<(), Error> {
-    let (cluster, adoption, attempt) = (context.cluster, ensemble.adoption_record(), change_id()?);
-    delete_trials(cluster, &ensemble.name, &adoption).await?;
-    let skipped = match cluster
-        .apply_one(&image_puller(ensemble, &attempt), ApplyOptions::default())
-        .await
-    {
-        Ok(_) => await_pull(context, options, seen, &attempt)
-            .await
-            .map(|is_pulled| {
-                (!is_pulled).then(|| {
-                    "the pod that would pull it now was not admitted or found no node".to_owned()
-                })
-            }),
-        Err(fault) => Ok(Some(fault.to_string())),
+    delete_trials(context.cluster, &ensemble.name, &ensemble.adoption_record()).await?;
+    let puller = image_puller(ensemble, &change_id()?);
+    let skipped = match pod.start_in_set(&puller, TRIAL).await {
+        Ok(()) => await_pull(pod, options.timeout).await?,
+        Err(fault) => Some(fault.to_string()),
     };
-    delete_trials(cluster, &ensemble.name, &adoption).await?;
-    if let Some(why) = skipped? {
+    pod.remove().await?;
+    if let Some(why) = skipped {
         context.ui.warning(&format!(
             "the image is pulled only after the old server has stopped: {why}"
         ));
@@ -142,38 +132,19 @@ pub(super) async fn pull_image(
     Ok(())
 }
 
-/// Returns false if the pod gets no node.
-async fn await_pull(
-    context: &Context<'_>,
-    options: &AdoptOptions,
-    seen: &Observed,
-    attempt: &str,
-) -> Result<bool, Error> {
+/// Returns the reason if the pull is skipped.
+async fn await_pull(pod: &TemporaryPod<'_>, timeout: Duration) -> Result<Option<String>, Error> {
     let began = Instant::now();
-    poll::within(options.timeout, || async {
-        let pods: Vec<Pod> = context
-            .cluster
-            .list_labelled(&format!("{TRIAL}={attempt}"))
-            .await?;
-        let Some(pod) = pods
-            .iter()
-            .map(object_facts::pod)
-            .find(|it| it.node.is_some())
-        else {
-            return Ok((SCHEDULING_TIMEOUT < began.elapsed()).then_some(false));
-        };
-        let mut seen = seen.clone();
-        seen.now += i64::try_from(began.elapsed().as_secs()).unwrap_or_default();
-        if let Some(trouble) = pod.diagnose_image_pull(&seen).filter(|it| it.lasting) {
-            return Err(Error::new(Kind::Cluster, trouble.what)
-                .hint("the old server still serves; a later run accepts another --image"));
+    pod.wait(timeout, async |(stage, why)| match stage {
+        Stage::Gone | Stage::Unschedulable if SCHEDULING_TIMEOUT < began.elapsed() => {
+            let why = "the pod that would pull it now was not admitted or found no node";
+            Ok(Some(Some(why.to_owned())))
         }
+        Stage::CannotPull => Err(Error::new(Kind::Cluster, why)
+            .hint("the old server still serves; a later run accepts another --image")),
         // The kubelet creates a container only after it has pulled the image.
-        let was_created = pod
-            .waiting
-            .as_ref()
-            .is_some_and(|(reason, _)| reason.starts_with("CreateContainer"));
-        Ok((was_created || !pod.never_ran()).then_some(true))
+        Stage::CannotStart | Stage::Runs | Stage::Done | Stage::Failed => Ok(Some(None)),
+        _ => Ok(None),
     })
     .await
 }

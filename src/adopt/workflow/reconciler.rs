@@ -49,6 +49,7 @@ use crate::plan::adopt_step::AdoptStep;
 use crate::plan::step::Step;
 use crate::poll::Pace;
 use crate::ui::Progress;
+use crate::workflow::temporary_pod::TemporaryPod;
 
 /// The age above which an observation is too old to base a reconfiguration on.
 const MAX_OBSERVATION_AGE: Duration = Duration::from_secs(9);
@@ -68,6 +69,7 @@ pub(super) async fn drive(
         Pace::with_notifications(context.cluster.watch_pods(name)),
         RefCell::default(),
     );
+    let puller = TemporaryPod::new(context, name);
     let reconciler = AdoptReconciler {
         context,
         options,
@@ -76,19 +78,21 @@ pub(super) async fn drive(
         steps,
         pace: &pace,
         waiting_for: &waiting_for,
+        puller: &puller,
         applied: None,
         has_warned_of_endpoints: false,
         routing_changed: None,
         progress: Progress::new(context.ui),
     };
-    let result = Box::pin(reconcile(
+    let run = Box::pin(reconcile(
         context.ui,
         Some(lease),
         &pace,
         options.timeout,
         reconciler,
-    ))
-    .await;
+    ));
+    // A signal or the deadline cancels the step that has started the pod.
+    let result = puller.remove_after(run).await;
     result.map_err(|error| match error.kind {
         Kind::Deadline if error.hints.is_empty() => Error::new(
             Kind::Deadline,
@@ -115,6 +119,7 @@ struct AdoptReconciler<'a> {
     pace: &'a Pace,
     steps: &'a RefCell<Vec<AdoptStep>>,
     waiting_for: &'a RefCell<String>,
+    puller: &'a TemporaryPod<'a>,
     /// The intent whose objects this run has applied.
     applied: Option<Ensemble>,
     /// When the current routing was applied.
@@ -320,7 +325,7 @@ impl AdoptReconciler<'_> {
                     context,
                     self.options,
                     ensemble,
-                    seen,
+                    self.puller,
                 ))
                 .await?;
             }

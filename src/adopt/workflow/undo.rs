@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Service;
 
-use crate::adopt::cluster::names::delete_if_labelled;
 use crate::adopt::cluster::names::delete_records;
 use crate::adopt::cluster::names::reopen_source;
 use crate::adopt::cluster::names::restore_selector;
@@ -149,7 +148,9 @@ async fn unpin_names(
     }
     tokio::time::sleep(dns_delay).await;
     cluster.check_fence(fence).await?;
-    delete_if_labelled::<Service>(cluster, &fence.name.inherited_service(), ADOPTING).await
+    cluster
+        .delete_if_labelled::<Service>(&fence.name.inherited_service(), ADOPTING)
+        .await
 }
 
 /// Deletes all but the intent. Returns a value when that is done, and the old server serves again.

@@ -11,7 +11,6 @@ use crate::apply::workflow::schedule;
 use crate::backup::ScheduleFlags;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
-use crate::ensemble::Observed;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::notation::Notation;
 use crate::ensemble::suggestion::command;
@@ -19,8 +18,8 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
-use crate::plan::rolling::image_trial::Pull;
-use crate::workflow::trial_pod;
+use crate::observation::temporary_pod::Stage;
+use crate::workflow::temporary_pod::TemporaryPod;
 
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -80,25 +79,17 @@ async fn find_newest(
             .apply_schedule(&[json!(schedule.service_account())])
             .await?;
     }
-    let seen = Observed::new(name.clone(), cluster.namespace.clone(), cluster.now());
-    let ended = trial_pod::run(
-        context,
-        &seen,
-        ensemble,
-        schedule.search_pod(ensemble),
-        timeout,
-    )
-    .await;
-    trial_pod::remove(context, name).await;
+    let pod = TemporaryPod::new(context, name);
+    let search = Box::pin(pod.try_out(ensemble, schedule.search_pod(ensemble), timeout));
+    let ended = pod.remove_after(search).await;
     // A failure here must not hide a backup. The schedule takes over an account that stays.
     if is_temporary && let Ok(Some(account)) = account().await {
         let _ = cluster.delete_schedule_object(&account).await;
     }
-    let (outcome, pod) = ended?;
-    let why = match (outcome, pod.and_then(|it| it.last_end)) {
-        (Pull::Succeeded, end) => return Ok(end.map(|it| it.message).filter(|it| !it.is_empty())),
-        (_, Some(end)) => end.why().to_owned(),
-        (Pull::Failed(why) | Pull::Unknown(why), None) => why,
+    let why = match ended? {
+        (Stage::Done, file) => return Ok(Some(file).filter(|it| !it.is_empty())),
+        (Stage::Failed, why) => why,
+        (_, why) => format!("the search did not finish: {why}"),
     };
     Err(Error::new(Kind::Cluster, why))
 }

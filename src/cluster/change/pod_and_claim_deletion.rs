@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Pod;
+use kube::ResourceExt as _;
 use kube::api::DeleteParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
@@ -139,6 +140,20 @@ impl Cluster {
     ) -> Result<(), Fault> {
         let deleted = self.api::<K>().delete(name, params).await;
         ignore_not_found(deleted.map(drop))
+    }
+
+    /// Leaves an object that merely has this name.
+    pub(crate) async fn delete_if_labelled<K: Object>(
+        &self,
+        name: &str,
+        label: &str,
+    ) -> Result<(), Fault> {
+        let live: Option<K> = self.get(name).await?;
+        if live.is_some_and(|it| it.labels().contains_key(label)) {
+            self.delete_if_exists::<K>(name, &DeleteParams::background())
+                .await?;
+        }
+        Ok(())
     }
 }
 

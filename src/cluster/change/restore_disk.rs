@@ -1,7 +1,5 @@
 //! Manages the claim and the helper pod with which a backup is restored before its ensemble exists.
 
-pub(super) mod helper_pod_state;
-
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimSpec;
 use k8s_openapi::api::core::v1::Pod;
@@ -18,8 +16,6 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::change::delete::Kind;
-pub(crate) use crate::cluster::change::restore_disk::helper_pod_state::HelperPodState;
-use crate::cluster::change::restore_disk::helper_pod_state::state_of;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -122,24 +118,8 @@ impl Cluster {
         }
     }
 
-    /// Creates the helper pod and returns its UID.
-    pub(crate) async fn create_helper_pod(&self, pod: &Pod) -> Result<String, Fault> {
-        let made = self
-            .api::<Pod>()
-            .create(&PostParams::default(), pod)
-            .await?;
-        Ok(made.uid().unwrap_or_default())
-    }
-
-    /// Returns the state of the helper pod with this UID, or `None` if it no longer exists.
-    pub(crate) async fn helper_pod_state(
-        &self,
-        ensemble: &Ensemble,
-        uid: &str,
-    ) -> Result<Option<HelperPodState>, Fault> {
-        let pod: Option<Pod> = self.get(&pod_name(&ensemble.name)).await?;
-        let same = pod.filter(|pod| pod.uid().as_deref() == Some(uid));
-        Ok(same.map(|pod| state_of(&pod)))
+    pub(crate) async fn create_helper_pod(&self, pod: &Pod) -> Result<Pod, Fault> {
+        Ok(self.api().create(&PostParams::default(), pod).await?)
     }
 
     /// Deletes the helper pod if it exists and has this UID. `at_once` skips the grace period.

@@ -14,15 +14,14 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::restore_disk::helper_pod_state::HelperPodState;
-use crate::cluster::change::restore_disk::helper_pod_state::state_of;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
-use crate::ensemble::observed;
 use crate::ensemble::observed::trouble::error_patterns::is_storage_class_missing;
 use crate::observation::object_facts;
+use crate::observation::temporary_pod::PodState;
+use crate::observation::temporary_pod::Stage;
 
 /// The provisioner of a class whose volumes an administrator creates.
 const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
@@ -68,27 +67,24 @@ impl Cluster {
         Ok(all.into_iter().filter_map(fits).count())
     }
 
-    /// Returns the state of the trial that `created` runs.
-    pub(crate) async fn trial_state(
+    /// Adds what the trial's claim says to the state of its pod.
+    pub(crate) async fn with_trial_claim(
         &self,
         name: &EnsembleName,
-        created: &Pod,
-    ) -> Result<HelperPodState, Fault> {
-        let pod = self.trial_object::<Pod>(name).await?;
-        let claim = self.trial_object::<PersistentVolumeClaim>(name).await?;
-        let (Some(pod), Some(claim)) = (pod.filter(|it| it.uid() == created.uid()), claim) else {
-            return Ok(HelperPodState::Failed(
-                "someone else deleted the trial".to_owned(),
-            ));
+        state: PodState,
+    ) -> Result<PodState, Fault> {
+        let Some(claim) = self.trial_object::<PersistentVolumeClaim>(name).await? else {
+            return Ok((Stage::Gone, "someone else deleted its claim".to_owned()));
         };
         let mut claim = object_facts::claim(&claim);
         self.explain_claim(&self.namespace, &mut claim).await;
-        Ok(match (claim.reason, state_of(&pod)) {
-            (Some(why), _) if is_storage_class_missing(&why) => HelperPodState::Failed(why),
-            (Some(why), _) => HelperPodState::Waits(why),
-            (None, HelperPodState::Waits(why)) if claim.phase == "Pending" => {
-                HelperPodState::Waits(format!("the claim has no volume yet (pod: {why})"))
-            }
+        Ok(match (claim.reason, state) {
+            (Some(why), _) if is_storage_class_missing(&why) => (Stage::Stopped, why),
+            (Some(why), _) => (Stage::Waits, why),
+            (None, (Stage::Waits | Stage::Unschedulable, why)) if claim.phase == "Pending" => (
+                Stage::Waits,
+                format!("the claim has no volume yet (pod: {why})"),
+            ),
             (None, state) => state,
         })
     }
@@ -145,21 +141,13 @@ impl Cluster {
     /// Ignores an object that merely has the trial's name.
     async fn trial_object<K: Object>(&self, name: &EnsembleName) -> Result<Option<K>, Fault> {
         let name = name.disk_trial();
-        let named = ListParams::default().fields(&format!("metadata.name={name}"));
-        let found = lists::list(&self.api::<K>(), &named).await?.pop();
+        let found = self.listed::<K>(&name).await?;
         Ok(found.filter(|it| it.owner_references().iter().any(|owner| owner.name == name)))
     }
-}
 
-impl Cluster {
-    /// Observes the pod that tries an image, with the event that says why a pull has failed.
-    pub(crate) async fn image_trial_pod(&self, name: &str) -> Result<Option<observed::Pod>, Fault> {
+    /// Reads one object with the right to list its kind.
+    pub(crate) async fn listed<K: Object>(&self, name: &str) -> Result<Option<K>, Fault> {
         let named = ListParams::default().fields(&format!("metadata.name={name}"));
-        let Some(found) = lists::list(&self.api::<Pod>(), &named).await?.pop() else {
-            return Ok(None);
-        };
-        let mut pod = object_facts::pod(&found);
-        pod.event = self.start_event(&self.namespace, &pod, self.now()).await;
-        Ok(Some(pod))
+        Ok(lists::list(&self.api::<K>(), &named).await?.pop())
     }
 }

@@ -37,6 +37,7 @@ use crate::rights::requirement::Need;
 use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::required;
 use crate::workflow::permissions::require_permissions;
+use crate::workflow::temporary_pod::remove_disk_trial;
 use crate::workflow::update::disk_trial;
 use crate::workflow::update::disk_trial::Trial;
 use crate::workflow::update::disk_trial::refusal;
@@ -184,7 +185,7 @@ impl<'a> DiskMove<'a> {
                 require_turn(&change, context.cluster.lease_mode, context.cluster.now())?;
             }
             self.confirm(steps)?;
-            disk_trial::remove(context, &options.name).await?;
+            remove_disk_trial(context, &options.name).await?;
             poll::within(options.how.timeout, || {
                 disk_trial::poll_removal(context, &options.name)
             })
@@ -262,7 +263,7 @@ impl<'a> DiskMove<'a> {
         } = *self;
         for leftover in seen.disk_move_leftovers() {
             if leftover == options.name.disk_trial() {
-                disk_trial::remove(context, &options.name).await?;
+                remove_disk_trial(context, &options.name).await?;
             } else {
                 self.remove_record(lease).await?;
             }

@@ -1,20 +1,16 @@
 //! Proves that the servers can get their new disks, before any gives up its old one.
 
-use std::cell::Cell;
 use std::cell::RefCell;
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Pod;
-use tokio::time::Instant;
 
 use crate::cluster::Fault;
 use crate::cluster::change::admission_dry_run::Admission;
 use crate::cluster::change::disk_move::class_of;
 use crate::cluster::change::disk_move::storage_differences;
-use crate::cluster::change::restore_disk::HelperPodState;
 use crate::cluster::change::trials::Provisioning;
-use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::last_transient_fault::LastTransientFault;
 use crate::engine::lease::ChangeLease;
@@ -27,15 +23,13 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::trials;
+use crate::observation::temporary_pod::Stage;
 use crate::plan::quota_room::Usage;
 use crate::plan::quota_room::claim_usage;
 use crate::plan::quota_room::limits;
 use crate::poll;
 use crate::ui::Progress;
-use crate::workflow::trial_pod::CLEANUP_TIMEOUT;
-
-/// How often the lease is considered for renewal while a volume is provisioned.
-const RENEWAL_INTERVAL: Duration = Duration::from_secs(10);
+use crate::workflow::temporary_pod::TemporaryPod;
 
 /// A claim like the new ones, and a pod that writes to it.
 pub(super) struct Trial {
@@ -156,11 +150,13 @@ impl Trial {
             "try a new disk with the temporary claim and pod {}",
             name.disk_trial()
         ));
+        let pod = TemporaryPod::new(context, name);
         let tried = async {
-            let owner = cluster.create_marker(desired, name.disk_trial()).await?;
-            cluster.create_dependent(&owner, self.claim.clone()).await?;
-            let pod = cluster.create_dependent(&owner, self.pod.clone()).await?;
-            wait_for_write(context, lease, name, &pod, timeout).await?;
+            pod.start_with_claim(desired, &self.pod, &self.claim)
+                .await?;
+            lease
+                .hold_during(wait_for_write(context, name, &pod, timeout))
+                .await?;
             if self.is_class_unknown && !cluster.is_trial_provisioned(name).await? {
                 let why =
                     "the trial took an existing volume, so there may not be one for each server";
@@ -169,14 +165,9 @@ impl Trial {
                      storageclasses and persistentvolumes",
                 ));
             }
-            Ok(())
+            pod.remove().await
         };
-        if let Err(error) = Box::pin(tried).await {
-            // The next update or delete removes what this cannot.
-            let _ = tokio::time::timeout(CLEANUP_TIMEOUT, remove(context, name)).await;
-            return Err(error);
-        }
-        remove(context, name).await?;
+        pod.remove_after(Box::pin(tried)).await?;
         // The first new disk may need its share of a quota.
         poll::until(timeout, || poll_removal(context, name)).await
     }
@@ -184,44 +175,29 @@ impl Trial {
 
 async fn wait_for_write(
     context: &Context<'_>,
-    lease: &ChangeLease<'_>,
     name: &EnsembleName,
-    pod: &Pod,
+    pod: &TemporaryPod<'_>,
     timeout: Duration,
 ) -> Result<(), Error> {
-    let cluster = context.cluster;
-    let (last, last_fault) = (
-        RefCell::new("its pod has not finished".to_owned()),
-        LastTransientFault::default(),
-    );
+    let last = RefCell::new("its pod has not finished".to_owned());
     let progress = RefCell::new(Progress::transient(context.ui));
-    let renewed = Cell::new(Instant::now());
-    let written = poll::until(timeout, || async {
-        if RENEWAL_INTERVAL < renewed.get().elapsed()
-            && let Ok(Some(seen)) = Box::pin(cluster.observe(name, ProbeOptions::nobody())).await
-        {
-            renewed.set(Instant::now());
-            lease.renew(&seen).await;
+    let written = pod.wait(timeout, async |(stage, why)| match stage {
+        Stage::Done => Ok(Some(())),
+        Stage::Failed | Stage::Stopped | Stage::Gone => {
+            let why = format!("the trial of a new disk failed: {}", why.trim());
+            Err(refusal(name, &why).hint(command!("kubectl get storageclass").in_cluster()))
         }
-        match last_fault.record(cluster.trial_state(name, pod).await.map(Some))? {
-            Some(HelperPodState::Done) => return Ok(Some(())),
-            Some(HelperPodState::Failed(why)) => {
-                let why = format!("the trial of a new disk failed: {}", why.trim());
-                return Err(
-                    refusal(name, &why).hint(command!("kubectl get storageclass").in_cluster())
-                );
-            }
-            Some(HelperPodState::Waits(why)) => {
+        _ => {
+            if stage != Stage::Runs {
                 progress.borrow_mut().wait(Vec::new(), &why);
-                last.replace(why);
             }
-            _ => {}
+            last.replace(why);
+            Ok(None)
         }
-        Ok(None)
     });
     written.await.map_err(|error: Error| match error.kind {
         Kind::Deadline => {
-            let text = format!(
+            let message = format!(
                 "no disk was replaced, because the trial of a new one did not finish in time: {}",
                 last.borrow()
             );
@@ -229,28 +205,11 @@ async fn wait_for_write(
                 "kubectl get events --field-selector involvedObject.name={}",
                 name.disk_trial()
             );
-            last_fault
-                .attach_to_timeout(Error::new(Kind::Deadline, text))
-                .hint(context.in_namespace(&events))
+            Error { message, ..error }.hint(context.in_namespace(&events))
         }
         Kind::Interrupted | Kind::Terminated => error.hint(format!("nothing is lost: {RUN_AGAIN}")),
         _ => error,
     })
-}
-
-/// Starts the deletion of a trial, if there is one.
-pub(super) async fn remove(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
-    if let Some(volume) = context.cluster.remove_trial(name).await? {
-        context.ui.warning(
-            &command!("kubectl get persistentvolume {}", volume)
-                .purpose(
-                    "the trial's volume remains if its reclaim policy is Retain; an administrator \
-                     can check",
-                )
-                .as_administrator(),
-        );
-    }
-    Ok(())
 }
 
 /// One round of the wait for a deleted trial to disappear.

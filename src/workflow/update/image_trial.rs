@@ -14,9 +14,9 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
 use crate::manifest::trials::image_pod;
+use crate::observation::temporary_pod::Stage;
 use crate::plan::rolling::image_trial;
-use crate::plan::rolling::image_trial::Pull;
-use crate::workflow::trial_pod;
+use crate::workflow::temporary_pod::TemporaryPod;
 use crate::workflow::update::options::UpdateOptions;
 
 const PULL_TIMEOUT: Duration = Duration::from_secs(120);
@@ -38,12 +38,20 @@ pub(super) async fn run(
         .status(&format!("pull image {image} in a temporary pod"));
     let pod = image_pod(desired, image_trial::node(seen, desired)).unwrap_or_default();
     let timeout = PULL_TIMEOUT.min(options.how.timeout);
-    let trial = Box::pin(trial_pod::run(context, seen, desired, pod, timeout));
-    let result = lease.hold_during(trial).await.map(|(pull, _)| pull);
-    trial_pod::remove(context, name).await;
+    let temporary = TemporaryPod::new(context, name);
+    let trial = lease.hold_during(Box::pin(temporary.try_out(desired, pod, timeout)));
+    let result = temporary.remove_after(trial).await;
     let why = match result {
-        Ok(Pull::Succeeded) => return Ok(()),
-        Ok(Pull::Failed(why)) => {
+        Ok((Stage::Done, _)) => return Ok(()),
+        Ok((Stage::Waits | Stage::Runs, why)) => format!("it did not finish in time: {why}"),
+        Ok((Stage::Unschedulable, why)) => format!("there is no room for its pod: {why}"),
+        Ok((Stage::Stopped, why)) => format!("its pod was stopped: {why}"),
+        Ok((Stage::Gone, why)) => why,
+        // A pull error that has outlasted the trial is taken to be final.
+        Ok((stage, mut why)) => {
+            if matches!(stage, Stage::Failed | Stage::CannotStart) {
+                why = format!("image {image} fails to start: {why}");
+            }
             let mut error = Error::new(
                 Kind::Refused,
                 format!("cannot update ensemble {name}: {why}"),
@@ -58,7 +66,6 @@ pub(super) async fn run(
                  skip this trial with {Force}"
             )));
         }
-        Ok(Pull::Unknown(why)) => why,
         Err(error) => match (error.kind, &error.lacks) {
             (Kind::Interrupted | Kind::Terminated, _) => return Err(error),
             (_, Some(denied)) => format!("this right is missing: {}", denied.right),

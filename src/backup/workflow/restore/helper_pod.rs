@@ -17,7 +17,6 @@ use tokio::io::AsyncWriteExt as _;
 use tokio::time::Instant;
 
 use crate::cluster::Unreachable;
-use crate::cluster::change::restore_disk::HelperPodState;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::cluster::server::stream::Stream;
@@ -35,12 +34,14 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims;
 use crate::manifest::restore_pods_and_claims::FillParams;
+use crate::observation::temporary_pod::PodState;
+use crate::observation::temporary_pod::Stage;
 use crate::plan::incident::next_step::NextStep;
 use crate::poll;
-use crate::poll::Pace;
 use crate::ui::Line;
 use crate::ui::Progress;
 use crate::ui::format::units::bytes;
+use crate::workflow::temporary_pod::TemporaryPod;
 
 /// The scheduler's message for a pod with an unbound claim, including one whose StorageClass does
 /// not exist.
@@ -53,9 +54,6 @@ const CHUNK_BYTES: usize = 64 << 10;
 /// The minimum timeout for connecting to the pod. Abandoning a connection costs more than waiting
 /// for it.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
-
-/// The time within which a pod usually starts, or exits after receiving all data.
-const FAST_POLL_PERIOD: Duration = Duration::from_secs(4);
 
 /// The number of bytes between progress updates.
 const PROGRESS_BYTES: u64 = 16 << 20;
@@ -75,8 +73,8 @@ pub(super) struct DiskHelper<'a> {
     pub(super) ensemble: &'a Ensemble,
     deadline: Instant,
     ownership: Ownership<'a>,
-    /// The uid of the last pod that this run created.
-    created: RefCell<Option<String>>,
+    /// The last pod that this run created.
+    pod: TemporaryPod<'a>,
     /// The next step, for as long as a node blocks the work.
     pub(super) blocked: RefCell<Option<NextStep>>,
 }
@@ -95,7 +93,7 @@ impl<'a> DiskHelper<'a> {
                 + timeout
                 + context.cluster.extra_time(ensemble.timeout_allowance()),
             ownership,
-            created: RefCell::default(),
+            pod: TemporaryPod::new(context, &ensemble.name),
             blocked: RefCell::default(),
         }
     }
@@ -123,9 +121,7 @@ impl<'a> DiskHelper<'a> {
                 claim_lost_error(&claim)
             }
         };
-        if let Some(uid) = self.created.take() {
-            drop(cluster.delete_helper_pod(name, &uid, false).await);
-        }
+        drop(Box::pin(self.pod.remove()).await);
         Err(error)
     }
 
@@ -146,11 +142,10 @@ impl<'a> DiskHelper<'a> {
         params: &FillParams<'_>,
         mut data: &File,
     ) -> Result<(), Error> {
-        let pod = self
-            .create_pod(restore_pods_and_claims::pod(self.ensemble, params))
+        self.create_pod(restore_pods_and_claims::pod(self.ensemble, params))
             .await?;
         let say = self.progress_reporter(ServerId::any(1));
-        let mut stream = self.open(&pod, ServerId::any(1), &say).await?;
+        let mut stream = self.open(ServerId::any(1), &say).await?;
         let sent = async {
             data.rewind()?;
             stream.write_all(restore_pods_and_claims::GO).await?;
@@ -177,20 +172,19 @@ impl<'a> DiskHelper<'a> {
         tokio::select! {
             biased;
             true = read_marker(&mut stream, params.uuid.as_bytes()) => {}
-            ended = self.wait_for_success(&pod, broken, &say) => ended?,
+            ended = self.wait_for_success(broken, &say) => ended?,
         }
         drop(stream);
-        self.delete_finished_pod(&pod).await
+        self.delete_finished_pod().await
     }
 
     /// Replaces the old data with the staged data of this UUID.
     pub(super) async fn swap(&self, uuid: &str) -> Result<(), Error> {
-        let pod = self
-            .create_pod(restore_pods_and_claims::swap_pod(self.ensemble, uuid))
+        self.create_pod(restore_pods_and_claims::swap_pod(self.ensemble, uuid))
             .await?;
-        self.wait_for_success(&pod, false, &self.progress_reporter(ServerId::any(1)))
+        self.wait_for_success(false, &self.progress_reporter(ServerId::any(1)))
             .await?;
-        self.delete_finished_pod(&pod).await
+        self.delete_finished_pod().await
     }
 
     /// Downloads a server's data as a gzipped tar archive, provided that it has this UUID.
@@ -200,30 +194,28 @@ impl<'a> DiskHelper<'a> {
         uuid: &str,
         copy: &mut File,
     ) -> Result<(), Error> {
-        let pod = self
-            .create_pod(restore_pods_and_claims::reader_pod(self.ensemble, id, uuid))
+        self.create_pod(restore_pods_and_claims::reader_pod(self.ensemble, id, uuid))
             .await?;
-        let mut stream = self.open(&pod, id, &self.progress_reporter(id)).await?;
+        let mut stream = self.open(id, &self.progress_reporter(id)).await?;
         receive_file(&mut stream, copy)
             .await
             .map_err(|why| self.failed(&why.to_string()))?;
         self.delete_pod_and_wait().await
     }
 
-    /// Deletes any leftover helper pod, creates a new one and returns its UID.
-    async fn create_pod(&self, pod: Option<Pod>) -> Result<String, Error> {
+    /// Deletes any leftover helper pod, and creates a new one.
+    async fn create_pod(&self, pod: Option<Pod>) -> Result<(), Error> {
         let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let pod = pod.ok_or_else(|| self.failed("the ensemble has no server"))?;
         let made = loop {
             self.delete_pod_and_wait().await?;
-            match cluster.create_helper_pod(&pod).await {
+            match self.pod.start_alone(&pod).await {
                 // Another run created its pod in between. The run that owns the disks continues.
                 Err(fault)
                     if fault.is_already_exists() && cluster.helper_pod(name).await?.is_some() => {}
                 made => break made,
             }
         };
-        self.created.replace(made.as_ref().ok().cloned());
         made.map_err(|fault| {
             if fault.is_user_rejected() {
                 let hint = "to let OpenShift choose the user, use create --from or clone with \
@@ -249,32 +241,20 @@ impl<'a> DiskHelper<'a> {
 
     /// Waits until the pod listens. A port-forward addresses a pod by name, so ownership is checked
     /// once the connection is open.
-    async fn open(
-        &self,
-        uid: &str,
-        id: ServerId,
-        say: &dyn Fn(String),
-    ) -> Result<Box<dyn Stream>, Error> {
-        let (pace, began) = (Pace::default(), Instant::now());
-        let listens = || async {
-            hurry(&pace, began);
-            match self.pod_state(uid).await? {
-                HelperPodState::Waits(why) => {
-                    self.check_ownership().await?;
-                    if why.contains(UNBOUND) {
-                        Box::pin(self.require_storage_class(id)).await?;
-                    }
-                    say(format!("waiting for the helper pod ({why})"));
+    async fn open(&self, id: ServerId, say: &dyn Fn(String)) -> Result<Box<dyn Stream>, Error> {
+        let listens = async |(stage, why): PodState| match stage {
+            Stage::Runs => self.try_connect().await,
+            Stage::Done => Err(self.failed("it ended too early")),
+            _ => {
+                self.check_ownership().await?;
+                if why.contains(UNBOUND) {
+                    Box::pin(self.require_storage_class(id)).await?;
                 }
-                HelperPodState::Runs => return self.try_connect().await,
-                HelperPodState::Failed(why) => return Err(self.failed(&why)),
-                HelperPodState::Done => return Err(self.failed("it ended too early")),
+                say(format!("waiting for the helper pod ({why})"));
+                Ok(None)
             }
-            Ok(None)
         };
-        let stream = poll::until_with_pace(&pace, self.time_left(), listens)
-            .await
-            .map_err(with_rerun_hint)?;
+        let stream = self.wait(listens).await?;
         self.check_ownership().await?;
         Ok(stream)
     }
@@ -296,38 +276,43 @@ impl<'a> DiskHelper<'a> {
             )))
     }
 
-    async fn wait_for_success(
-        &self,
-        uid: &str,
-        broken: bool,
-        say: &dyn Fn(String),
-    ) -> Result<(), Error> {
-        let (pace, began) = (Pace::default(), Instant::now());
-        let end = || async {
-            hurry(&pace, began);
-            match self.pod_state(uid).await? {
-                HelperPodState::Done => return Ok(Some(())),
-                HelperPodState::Failed(why) => return Err(self.failed(&why)),
-                _ if broken => return Err(self.failed("the connection to it was lost")),
-                HelperPodState::Waits(why) => {
-                    self.check_ownership().await?;
-                    say(format!("waiting for the helper pod ({why})"));
-                }
-                HelperPodState::Runs => {}
+    async fn wait_for_success(&self, broken: bool, say: &dyn Fn(String)) -> Result<(), Error> {
+        let end = async |(stage, why): PodState| match stage {
+            Stage::Done => Ok(Some(())),
+            _ if broken => Err(self.failed("the connection to it was lost")),
+            Stage::Runs => Ok(None),
+            _ => {
+                self.check_ownership().await?;
+                say(format!("waiting for the helper pod ({why})"));
+                Ok(None)
             }
-            Ok(None)
         };
-        poll::until_with_pace(&pace, self.time_left(), end)
-            .await
-            .map_err(with_rerun_hint)
+        self.wait(end).await
+    }
+
+    /// Fails if the pod does, and otherwise asks `judge`.
+    async fn wait<T>(
+        &self,
+        judge: impl AsyncFn(PodState) -> Result<Option<T>, Error>,
+    ) -> Result<T, Error> {
+        let waited = self
+            .pod
+            .wait(self.time_left(), async |(stage, why)| match stage {
+                Stage::Failed | Stage::Stopped => Err(self.failed(&why)),
+                Stage::Gone => {
+                    Err(self.failed("someone deleted it, or restores to this disk, too"))
+                }
+                _ => judge((stage, why)).await,
+            });
+        waited.await.map_err(with_rerun_hint)
     }
 
     /// Deletes a finished pod without a grace period.
-    async fn delete_finished_pod(&self, uid: &str) -> Result<(), Error> {
+    async fn delete_finished_pod(&self) -> Result<(), Error> {
+        let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let removed = || async {
-            self.context
-                .cluster
-                .delete_helper_pod(&self.ensemble.name, uid, true)
+            cluster
+                .delete_helper_pod(name, &self.pod.uid(), true)
                 .await?;
             Ok(Some(()))
         };
@@ -358,7 +343,7 @@ impl<'a> DiskHelper<'a> {
             return Ok(true);
         };
         // A later run takes ownership before it creates a pod, so a pod that was seen before this check is not that run's.
-        if self.created.borrow().as_ref() != Some(&pod.uid) {
+        if self.pod.uid() != pod.uid {
             self.check_ownership().await?;
         }
         if !pod.is_terminating || at_once {
@@ -369,15 +354,6 @@ impl<'a> DiskHelper<'a> {
 
     pub(super) fn time_left(&self) -> Duration {
         self.deadline.saturating_duration_since(Instant::now())
-    }
-
-    async fn pod_state(&self, uid: &str) -> Result<HelperPodState, Error> {
-        let state = self
-            .context
-            .cluster
-            .helper_pod_state(self.ensemble, uid)
-            .await?;
-        state.ok_or_else(|| self.failed("someone deleted it, or restores to this disk, too"))
     }
 
     /// Connects to the helper pod. Returns `None` if it is not listening yet.
@@ -424,12 +400,6 @@ impl<'a> DiskHelper<'a> {
             Unreachable::Forbidden(denied) => error.lacking(denied),
             _ => error,
         }
-    }
-}
-
-fn hurry(pace: &Pace, began: Instant) {
-    if began.elapsed() < FAST_POLL_PERIOD {
-        pace.hurry();
     }
 }
 

@@ -1,0 +1,180 @@
+//! Diagnoses a temporary pod from its status.
+
+use k8s_openapi::api::core::v1::Pod;
+
+use crate::ensemble::Observed;
+use crate::ensemble::observed;
+use crate::ensemble::observed::ContainerExit;
+use crate::ensemble::observed::trouble::error_patterns::is_transient;
+use crate::observation::object_facts::last_termination;
+
+/// The exit codes after SIGKILL and SIGTERM, as in an eviction.
+const KILLED: [i32; 2] = [137, 143];
+
+/// The reasons for which a container waits although its image is there.
+const START_ERRORS: [&str; 4] = [
+    "CrashLoopBackOff",
+    "CreateContainerConfigError",
+    "CreateContainerError",
+    "RunContainerError",
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stage {
+    Waits,
+    Unschedulable,
+    /// The pull has failed, and not merely because the registry is busy or slow.
+    PullFails,
+    /// No retry will pull the image.
+    CannotPull,
+    /// The image is there, but the container cannot be created or run.
+    CannotStart,
+    Runs,
+    Done,
+    Failed,
+    /// The pod has ended for a reason that says nothing about its container, such as an eviction.
+    Stopped,
+    Gone,
+}
+
+/// A stage, with its reason or with the container's termination message.
+pub(crate) type PodState = (Stage, String);
+
+/// Uses the state of one container, because an injected sidecar may keep running.
+pub(crate) fn state_of(
+    pod: &Pod,
+    container: &str,
+    facts: &observed::Pod,
+    seen: &Observed,
+) -> PodState {
+    let status = pod.status.clone().unwrap_or_default();
+    let is_failed = status.phase.as_deref() == Some("Failed");
+    for init in status.init_container_statuses.iter().flatten() {
+        let (name, state) = (&init.name, init.state.clone().unwrap_or_default());
+        // A sidecar is stopped after the helper container, whose own result then counts.
+        let has_run = || {
+            status
+                .container_statuses
+                .iter()
+                .flatten()
+                .any(|it| it.container_id.is_some())
+        };
+        if let Some(end) = state
+            .terminated
+            .filter(|it| is_failed && it.exit_code != 0 && !has_run())
+        {
+            let why = format!("init container {name} exited with code {}", end.exit_code);
+            return (Stage::Stopped, why);
+        }
+        if let Some(why) = state
+            .waiting
+            .and_then(|it| it.message)
+            .filter(|_| !is_failed && !has_run())
+        {
+            return (Stage::Waits, format!("init container {name}: {why}"));
+        }
+    }
+    let mut containers = status.container_statuses.iter().flatten();
+    let own = containers.find(|it| it.name == container);
+    let state = own.and_then(|it| it.state.clone()).unwrap_or_default();
+    if let Some(end) = state.terminated.and(own).and_then(last_termination) {
+        return ended(end);
+    } else if state.running.is_some() {
+        return (Stage::Runs, "its pod is still running".to_owned());
+    } else if is_failed {
+        let why = status.message.or(status.reason);
+        return (Stage::Stopped, why.unwrap_or_default());
+    }
+    let waiting = state.waiting.unwrap_or_default();
+    let has_image = START_ERRORS.contains(&waiting.reason.as_deref().unwrap_or_default());
+    let mut conditions = status.conditions.into_iter().flatten();
+    let why = (waiting.message.or(waiting.reason))
+        .or_else(|| conditions.find_map(|it| it.message))
+        .unwrap_or_else(|| "starting".to_owned());
+    match facts.diagnose_image_pull(seen) {
+        Some(pull) if pull.lasting => (Stage::CannotPull, pull.what),
+        Some(pull) if facts.has_hard_pull_error() => (Stage::PullFails, pull.what),
+        _ if has_image && !is_transient(&why) => (Stage::CannotStart, why),
+        _ if facts.unschedulable.is_some() => (Stage::Unschedulable, why),
+        _ => (Stage::Waits, why),
+    }
+}
+
+fn ended(end: ContainerExit) -> PodState {
+    let was_killed =
+        KILLED.contains(&end.code) || end.is_out_of_memory() || end.message.contains("OOM-killed");
+    match end.code {
+        0 => (Stage::Done, end.message),
+        _ if was_killed || is_transient(&end.message) => (Stage::Stopped, end.why().to_owned()),
+        _ if end.message.is_empty() => (Stage::Failed, end.why().to_owned()),
+        _ => (Stage::Failed, end.message),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::Value;
+    use serde_json::json;
+
+    use super::*;
+    use crate::observation::object_facts;
+
+    fn stage(status: &Value) -> Stage {
+        let spec =
+            json!({"containers": [{"name": "work", "image": "localhost/zk"}, {"name": "proxy"}]});
+        let pod: Pod = serde_json::from_value(json!({"spec": spec, "status": status})).unwrap();
+        let seen = Observed::new("zk".parse().unwrap(), "default".to_owned(), 0);
+        state_of(&pod, "work", &object_facts::pod(&pod), &seen).0
+    }
+
+    #[test]
+    fn the_stage_is_that_of_the_container_beside_a_sidecar() {
+        let waits = |reason, message| json!({"waiting": {"reason": reason, "message": message}});
+        let ended = |code| json!({"terminated": {"exitCode": code}});
+        for (state, expected) in [
+            (waits("ContainerCreating", ""), Stage::Waits),
+            (waits("ErrImagePull", "429 Too Many Requests"), Stage::Waits),
+            (
+                waits("ErrImagePull", "no space left on device"),
+                Stage::PullFails,
+            ),
+            (waits("ErrImagePull", "it is not found"), Stage::CannotPull),
+            (
+                waits("CreateContainerError", "context deadline exceeded"),
+                Stage::Waits,
+            ),
+            (
+                waits("CreateContainerError", "no such file"),
+                Stage::CannotStart,
+            ),
+            (
+                waits("CrashLoopBackOff", "back-off 10s"),
+                Stage::CannotStart,
+            ),
+            (json!({"running": {}}), Stage::Runs),
+            (ended(0), Stage::Done),
+            (ended(1), Stage::Failed),
+            (ended(137), Stage::Stopped),
+        ] {
+            let all = json!([{"name": "proxy", "state": {"running": {}}}, {"name": "work", "state": state}]);
+            assert_eq!(
+                stage(&json!({"containerStatuses": all})),
+                expected,
+                "{state}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_pod_may_get_no_node_or_be_rejected_by_it() {
+        let condition = json!({"type": "PodScheduled", "status": "False", "message": "no room"});
+        assert_eq!(
+            stage(&json!({"conditions": [condition]})),
+            Stage::Unschedulable
+        );
+        assert_eq!(
+            stage(&json!({"phase": "Failed", "reason": "OutOfcpu"})),
+            Stage::Stopped
+        );
+    }
+}
