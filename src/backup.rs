@@ -10,9 +10,13 @@ pub(crate) mod view;
 pub(crate) mod workflow;
 
 pub(crate) use crate::backup::cluster::known_users::known_users;
+pub(crate) use crate::backup::flags::backup_schedule::COMPRESSIONS;
 pub(crate) use crate::backup::flags::backup_schedule::ScheduleFlags;
+pub(crate) use crate::backup::flags::backup_schedule::account_annotation;
 pub(crate) use crate::backup::flags::backup_schedule::parse_schedule;
 pub(crate) use crate::backup::flags::backup_schedule::retention_flags;
+pub(crate) use crate::backup::flags::backup_schedule::store as parse_store;
+pub(crate) use crate::backup::flags::cron::schedule as parse_cron;
 pub(crate) use crate::backup::workflow::restore::safety_backup::take_safety_backup;
 pub(crate) use crate::backup::workflow::restore::settings_for_data::require_references;
 pub(crate) use crate::backup::workflow::restore::subtree::skip_large_sequence_gaps;

@@ -16,7 +16,8 @@ use crate::ensemble::intent::labels::Labels;
 /// The annotation of the intent ConfigMap that holds the [`AppliedRecord`].
 pub(crate) const APPLIED: &str = "kubectl-zk/applied";
 
-/// An ensemble file with its defaults filled in.
+/// An ensemble file with its defaults filled in. Its backup schedule has a type of that feature, and is
+/// kept beside it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Declaration {
     pub(crate) ensemble: Ensemble,
@@ -24,8 +25,6 @@ pub(crate) struct Declaration {
     pub(crate) users: BTreeMap<String, Vec<Chroot>>,
     /// The days for which each client's certificate is valid.
     pub(crate) client_certificates: BTreeMap<String, u32>,
-    /// The arguments of `backup NAME` that create the schedule, each as `--FLAG=VALUE`.
-    pub(crate) backup: Option<Vec<String>>,
     /// The labels of the monitoring objects.
     pub(crate) monitoring: Option<Labels>,
 }

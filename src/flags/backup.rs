@@ -52,7 +52,7 @@ pub(crate) struct ReplaceDataFlags {
 }
 
 /// Rejects a URL with credentials, which would leak into a CronJob and into error messages.
-fn parse_endpoint_url(text: &str) -> Result<Uri, &'static str> {
+pub(crate) fn parse_endpoint_url(text: &str) -> Result<Uri, &'static str> {
     let is_plain = |it: &Uri| {
         matches!(it.scheme_str(), Some("http" | "https")) && !text.contains(['@', '?', '#'])
     };

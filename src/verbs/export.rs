@@ -106,9 +106,9 @@ pub(crate) async fn run(context: &Context<'_>, args: ExportArgs) -> Result<Exit,
         ensemble: goal(context, &seen)?,
         users: Box::pin(users::current(context, &seen)).await?,
         client_certificates: Box::pin(certificates::current(context, &seen)).await?,
-        backup: Box::pin(schedule::current(context, &seen)).await?,
         monitoring: Box::pin(monitoring::current(context, &seen)).await?,
     };
+    let backup = Box::pin(schedule::current(context, &seen)).await?;
     if !state.users.is_empty() && !seen.missing_rights.is_empty() {
         context
             .ui
@@ -117,7 +117,7 @@ pub(crate) async fn run(context: &Context<'_>, args: ExportArgs) -> Result<Exit,
     let base = FileDefaults::of(&state.ensemble, seen.applied_record())
         .and_then(|it| it.base(&state.ensemble))
         .map_err(|error| desired::unreadable_defaults(context, name, error))?;
-    let spec = fields::spec(&state, &base)?;
+    let spec = fields::spec(&state, backup.as_ref(), &base);
     let file =
         json!({"apiVersion": API_VERSION, "kind": KIND, "metadata": {"name": name}, "spec": spec});
     context.ui.data(&match args.output {

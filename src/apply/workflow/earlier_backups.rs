@@ -11,7 +11,6 @@ use crate::apply::workflow::schedule;
 use crate::backup::ScheduleFlags;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
-use crate::ensemble::declaration::Declaration;
 use crate::ensemble::notation::Notation;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -27,9 +26,10 @@ const SEARCH_TIMEOUT: Duration = Duration::from_secs(120);
 pub(super) async fn check(
     context: &Context<'_>,
     flags: &ApplyFlags,
-    declaration: &Declaration,
+    ensemble: &Ensemble,
+    declared: Option<&ScheduleFlags>,
 ) -> Result<(), Error> {
-    let (ensemble, Some(arguments)) = (&declaration.ensemble, &declaration.backup) else {
+    let Some(declared) = declared else {
         return Ok(());
     };
     let name = &ensemble.name;
@@ -37,7 +37,7 @@ pub(super) async fn check(
         return Ok(());
     }
     let job = schedule::cron_job(context, name, true).await?;
-    let (backup, image) = schedule::resolve(arguments, job.as_ref())?;
+    let (backup, image) = schedule::resolve(declared, job.as_ref())?;
     let schedule = backup.to_schedule(name, &context.cluster.namespace, &image);
     let place = &backup.to;
     context.ui.status(&format!(

@@ -15,6 +15,7 @@ use crate::apply::workflow::lookup::refusal;
 use crate::apply::workflow::schedule;
 use crate::apply::workflow::scripts;
 use crate::apply::workflow::users;
+use crate::backup::ScheduleFlags;
 use crate::cluster::change::compare::CompareMethod;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -30,7 +31,6 @@ use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
-use crate::manifest::scheduled_backup_record::encrypts;
 use crate::plan::rolling::update::at_size_of;
 use crate::plan::unattended::hold::held_settings;
 use crate::plan::unattended::hold::is_unproven;
@@ -57,12 +57,12 @@ impl Held {
     }
 }
 
-/// Changes `declaration` as if the file had the held fields, and returns them.
+/// Changes `declaration` and `backup` as if the file had the held fields, and returns them.
 pub(super) async fn find(
     context: &Context<'_>,
     seen: &Observed,
     file: &EnsembleFile,
-    declaration: &mut Declaration,
+    (declaration, backup): (&mut Declaration, &mut Option<ScheduleFlags>),
     is_scheduled: bool,
 ) -> Result<Held, Error> {
     let Some((current, record)) = seen.ensemble().zip(seen.applied_record()) else {
@@ -94,17 +94,17 @@ pub(super) async fn find(
         .extend(hold_users(context, seen, file, declaration).await?);
     // Deleted backups do not return, so only a release may finish an interrupted change of the schedule.
     if (is_scheduled || record.pending.is_none())
-        && (declaration.backup.is_some() || !record.history.keeps_backups)
-        && let Some(present) = schedule::threatened(context, seen, declaration).await?
+        && (backup.is_some() || !record.history.keeps_backups)
+        && let Some(present) = schedule::threatened(context, seen, backup.as_ref()).await?
     {
-        if declaration.backup.as_deref().is_some_and(encrypts) && !encrypts(&present) {
+        if present.encrypt_to.is_empty()
+            && backup.as_ref().is_some_and(|it| !it.encrypt_to.is_empty())
+        {
             held.unadvised.insert(BACKUP.to_owned(), WEAKER);
         }
-        held.fields.insert(
-            BACKUP.to_owned(),
-            json!(BackupSpec::from_arguments(&present)?),
-        );
-        declaration.backup = Some(present);
+        held.fields
+            .insert(BACKUP.to_owned(), json!(BackupSpec::from(&present)));
+        *backup = Some(present);
     }
     // TLS may be among the settings that were undone.
     if !held.is_empty() && !declaration.ensemble.security.tls.is_on() {

@@ -232,7 +232,6 @@ pub(super) async fn renew(
         ensemble: current.clone(),
         users: [].into(),
         client_certificates: [].into(),
-        backup: None,
         monitoring: None,
     };
 

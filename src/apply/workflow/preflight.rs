@@ -207,7 +207,7 @@ pub(super) async fn check_displaced_file(
         context,
         &seen,
         file,
-        &mut survey.declaration.clone(),
+        (&mut survey.declaration.clone(), &mut survey.backup.clone()),
         true,
     ))
     .await?;

@@ -380,7 +380,7 @@ impl Run<'_> {
         }
         Box::pin(self.check(&survey)).await?;
         if flags.is_dry_run() {
-            if survey.seen.is_none() && survey.declaration.backup.is_some() {
+            if survey.seen.is_none() && survey.backup.is_some() {
                 self.context.ui.status(
                     "a dry run does not look for backups, beside which no empty ensemble is \
                      created",
@@ -415,8 +415,12 @@ impl Run<'_> {
         preflight::check_losses(context, survey).await?;
         let forced = flags.for_values(&self.forcible);
         Box::pin(preflight::check_stages(context, &forced, survey)).await?;
-        if !survey.schedule.changes.is_empty() && flags.dry_run != DryRun::Client {
-            Box::pin(schedule::check_admission(context, &survey.declaration)).await?;
+        if !survey.schedule.changes.is_empty()
+            && flags.dry_run != DryRun::Client
+            && let Some(backup) = &survey.backup
+        {
+            let ensemble = &survey.declaration.ensemble;
+            Box::pin(schedule::check_admission(context, ensemble, backup)).await?;
         }
         if !flags.is_dry_run() && self.confirmed.as_ref() != Some(&survey.stages) {
             preflight::confirm(context, survey, &risks)

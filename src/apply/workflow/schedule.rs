@@ -21,7 +21,6 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::Change;
-use crate::ensemble::declaration::Declaration;
 use crate::ensemble::notation::Consent::WeakenSecurity;
 use crate::ensemble::observed::backup_schedule::RELEASE_IMAGE;
 use crate::ensemble::observed::helper_trials::HELPER_REMEDY;
@@ -69,21 +68,21 @@ pub(super) fn removal_risk() -> Risk {
 pub(crate) async fn changes(
     context: &Context<'_>,
     seen: Option<&Observed>,
-    declaration: &Declaration,
+    ensemble: &Ensemble,
+    declared: Option<&ScheduleFlags>,
     is_applied: bool,
     keeps_undeclared: bool,
 ) -> Result<ScheduleChanges, Error> {
-    let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
-    let name = &ensemble.name;
+    let (cluster, name) = (context.cluster, &ensemble.name);
     let change = |action, detail| Change {
         action,
         subject: format!("cronjob/{}", name.backup_job()),
         detail,
     };
     let has_record = seen.is_some_and(Observed::has_backup_schedule);
-    let job = cron_job(context, name, has_record || declaration.backup.is_some()).await?;
+    let job = cron_job(context, name, has_record || declared.is_some()).await?;
     let mut found = ScheduleChanges::default();
-    let Some(arguments) = &declaration.backup else {
+    let Some(declared) = declared else {
         if keeps_undeclared && job.is_some() {
             context.ui.warning(&format!(
                 "the file has no spec.backup, but CronJob {} stays; declare it again, or end the \
@@ -100,7 +99,7 @@ pub(crate) async fn changes(
             .extend((job.is_some() || has_record).then_some(removal));
         return Ok(found);
     };
-    let (flags, image) = resolve(arguments, job.as_ref())?;
+    let (flags, image) = resolve(declared, job.as_ref())?;
     let schedule = flags.to_schedule(name, &cluster.namespace, &image);
     let objects = schedule_objects(context, name).await?;
     let needed = if let Some(job) = &job {
@@ -164,14 +163,12 @@ pub(crate) async fn changes(
 /// must not block the rest of a file, which may be the cure for an outage.
 pub(super) async fn check_admission(
     context: &Context<'_>,
-    declaration: &Declaration,
+    ensemble: &Ensemble,
+    declared: &ScheduleFlags,
 ) -> Result<(), Error> {
-    let (ensemble, Some(arguments)) = (&declaration.ensemble, &declaration.backup) else {
-        return Ok(());
-    };
     let job = cron_job(context, &ensemble.name, true).await?;
-    let (flags, image) = resolve(arguments, job.as_ref())?;
-    if only_inherits(job.as_ref(), &parse_schedule(arguments)?) {
+    let (flags, image) = resolve(declared, job.as_ref())?;
+    if only_inherits(job.as_ref(), declared) {
         return Ok(());
     }
     let schedule = flags.to_schedule(&ensemble.name, &context.cluster.namespace, &image);
@@ -181,15 +178,16 @@ pub(super) async fn check_admission(
 /// Returns false if admission keeps the CronJob from being changed.
 pub(crate) async fn apply(
     context: &Context<'_>,
-    declaration: &Declaration,
+    ensemble: &Ensemble,
+    declared: Option<&ScheduleFlags>,
     changes: &[Change],
 ) -> Result<bool, Error> {
     if changes.is_empty() {
         return Ok(true);
     }
-    let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
-    if let Some(arguments) = &declaration.backup {
-        if !Box::pin(write(context, ensemble, arguments)).await? {
+    let cluster = context.cluster;
+    if let Some(declared) = declared {
+        if !Box::pin(write(context, ensemble, declared)).await? {
             return Ok(false);
         }
     } else {
@@ -207,29 +205,22 @@ pub(crate) async fn apply(
     Ok(true)
 }
 
-/// Returns the arguments of a schedule that a person has changed, if the file would take from it.
+/// Returns a schedule that a person has changed, if the file would take from it.
 pub(super) async fn threatened(
     context: &Context<'_>,
     seen: &Observed,
-    declaration: &Declaration,
-) -> Result<Option<Vec<String>>, Error> {
+    declared: Option<&ScheduleFlags>,
+) -> Result<Option<ScheduleFlags>, Error> {
     let job = cron_job(context, &seen.name, seen.has_backup_schedule()).await?;
-    let declared = declaration
-        .backup
-        .as_deref()
-        .map(parse_schedule)
-        .transpose()?;
     let present = job.as_ref().and_then(existing_flags);
-    Ok(present
-        .filter(|it| declared.is_none_or(|other| it.is_threatened_by(&other)))
-        .map(|it| it.arguments()))
+    Ok(present.filter(|it| declared.is_none_or(|other| it.is_threatened_by(other))))
 }
 
-/// Returns the arguments that declare the existing schedule.
+/// Returns the existing schedule.
 pub(crate) async fn current(
     context: &Context<'_>,
     seen: &Observed,
-) -> Result<Option<Vec<String>>, Error> {
+) -> Result<Option<ScheduleFlags>, Error> {
     let Some(job) = cron_job(context, &seen.name, seen.has_backup_schedule()).await? else {
         return Ok(None);
     };
@@ -240,17 +231,17 @@ pub(crate) async fn current(
             .purpose("run `backup --schedule` again; to see the CronJob");
         Error::new(Kind::Refused, text).hint(context.in_namespace(&hint))
     })?;
-    Ok(Some(flags.arguments()))
+    Ok(Some(flags))
 }
 
 async fn write(
     context: &Context<'_>,
     ensemble: &Ensemble,
-    arguments: &[String],
+    declared: &ScheduleFlags,
 ) -> Result<bool, Error> {
     let (cluster, name) = (context.cluster, &ensemble.name);
     let job = cron_job(context, name, true).await?;
-    let (flags, image) = resolve(arguments, job.as_ref())?;
+    let (flags, image) = resolve(declared, job.as_ref())?;
     let mut schedule = flags.to_schedule(name, &cluster.namespace, &image);
 
     if job.as_ref().and_then(declared_image).as_ref() == Some(&image)
@@ -266,7 +257,7 @@ async fn write(
         job["metadata"]["annotations"][INHERITED] =
             inherited_settings_checksum(&schedule.cron_job(ensemble), ensemble).into();
     }
-    if only_inherits(job.as_ref(), &parse_schedule(arguments)?)
+    if only_inherits(job.as_ref(), declared)
         && let Err(error) =
             Box::pin(helper_pods::check_schedule(context, &schedule, ensemble)).await
     {
@@ -306,15 +297,15 @@ pub(super) async fn cron_job(
 }
 
 fn existing_flags(job: &CronJob) -> Option<ScheduleFlags> {
-    parse_schedule(&schedule_flags(job)?).ok()
+    parse_schedule(&schedule_flags(job)?)
 }
 
 /// Returns the declared flags with the image filled in, and that image.
 pub(super) fn resolve(
-    arguments: &[String],
+    declared: &ScheduleFlags,
     job: Option<&CronJob>,
 ) -> Result<(ScheduleFlags, String), Error> {
-    let mut flags = parse_schedule(arguments)?;
+    let mut flags = declared.clone();
     Recipients::parse(&flags.encrypt_to)?;
     let (env, earlier) = (Env::from_process(), job.and_then(existing_flags));
     let given = flags.image.as_deref().or(env.any(&[IMAGE_VARIABLE]));

@@ -29,6 +29,7 @@ use crate::apply::workflow::scripts;
 use crate::apply::workflow::shared_paths::Shares;
 use crate::apply::workflow::unused_claims;
 use crate::apply::workflow::users;
+use crate::backup::ScheduleFlags;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -66,6 +67,7 @@ pub(crate) struct Survey {
     /// The intent, or else its copy on the retained disks.
     pub(crate) current: Option<Ensemble>,
     pub(crate) declaration: Declaration,
+    pub(super) backup: Option<ScheduleFlags>,
     pub(super) record: AppliedRecord,
     pub(super) held: Held,
     pub(super) repairs: Repairs,
@@ -153,6 +155,7 @@ impl Survey {
         let stored = observed.and_then(Observed::applied_record);
         let (mut declaration, mut record) =
             Box::pin(desired::resolve(context, file, current.as_ref(), stored)).await?;
+        let mut backup = file.spec.schedule()?;
         let (mut held, mut repairs, mut has_unused_claims) = <(Held, Repairs, bool)>::default();
         if let Some((seen, current)) = observed.zip(current.as_ref()) {
             seen.take_back_implied(&mut declaration.ensemble);
@@ -168,7 +171,8 @@ impl Survey {
             )
             .await?;
             if mode.is_repeated {
-                let found = hold::find(context, seen, &file, &mut declaration, mode.is_scheduled);
+                let declared = (&mut declaration, &mut backup);
+                let found = hold::find(context, seen, &file, declared, mode.is_scheduled);
                 held = Box::pin(found).await?;
             }
             let found = repairs::find(context, seen, &declaration.ensemble, mode.spares_clients);
@@ -198,7 +202,8 @@ impl Survey {
             Box::pin(schedule::changes(
                 context,
                 observed,
-                &declaration,
+                &declaration.ensemble,
+                backup.as_ref(),
                 is_applied,
                 mode.keeps_backups
             )),
@@ -228,6 +233,7 @@ impl Survey {
             seen,
             current,
             declaration,
+            backup,
             record,
             held,
             repairs,

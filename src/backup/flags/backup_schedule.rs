@@ -29,6 +29,8 @@ pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_secs(600);
 
 const DEFAULT_KEEP_COUNT: Option<NonZeroU32> = NonZeroU32::new(7);
 
+pub(crate) const COMPRESSIONS: [&str; 2] = ["gzip", "zstd"];
+
 /// A complete schedule.
 #[derive(Clone, Debug, Parser)]
 #[command(no_binary_name = true, disable_help_flag = true)]
@@ -49,7 +51,7 @@ pub(crate) struct ScheduleFlags {
     pub(crate) keep: Option<NonZeroU32>,
     #[arg(long, value_parser = at_least_one)]
     pub(crate) keep_days: Option<NonZeroU32>,
-    #[arg(long, value_parser = ["gzip", "zstd"])]
+    #[arg(long, value_parser = COMPRESSIONS)]
     pub(crate) compression: Option<String>,
     #[command(flatten)]
     pub(crate) endpoint: S3EndpointFlags,
@@ -60,33 +62,15 @@ pub(crate) struct ScheduleFlags {
     pub(crate) timeout: Option<Duration>,
 }
 
-/// Parses and validates the arguments that follow `backup NAME`.
-pub(crate) fn parse_schedule(arguments: &[String]) -> Result<ScheduleFlags, Error> {
-    let flags = ScheduleFlags::try_parse_from(arguments).map_err(|error| {
-        let text = error.to_string();
-        let summary = text
-            .trim_start_matches("error: ")
-            .lines()
-            .take_while(|it| !it.is_empty());
-        Error::new(
-            Kind::Usage,
-            summary.map(str::trim).collect::<Vec<_>>().join(" "),
-        )
-    })?;
-    flags.check()?;
-    if let Some(image) = &flags.image {
-        value_parsers::check_image(image)?;
-    }
-    Ok(flags)
+/// Reads the arguments that follow `backup NAME` in a CronJob. Returns `None` if they are invalid.
+pub(crate) fn parse_schedule(arguments: &[String]) -> Option<ScheduleFlags> {
+    let flags = ScheduleFlags::try_parse_from(arguments).ok()?;
+    flags.check_with_image().is_ok().then_some(flags)
 }
 
 impl ScheduleFlags {
     /// Whether replacing this schedule with `other` may lose backups, or change who can read them.
     pub(crate) fn is_threatened_by(&self, other: &Self) -> bool {
-        let count = |it: &Self| {
-            it.keep
-                .or(DEFAULT_KEEP_COUNT.filter(|_| it.keep_days.is_none()))
-        };
         // Any other value, such as the bucket or the timeout, may be what lets the backups succeed.
         let rest = Self {
             keep: self.keep,
@@ -95,7 +79,7 @@ impl ScheduleFlags {
             ephemeral_storage: self.ephemeral_storage.clone(),
             ..other.clone()
         };
-        count(other) < count(self)
+        other.keep_count() < self.keep_count()
             || other.keep_days < self.keep_days
             || other.ephemeral_storage < self.ephemeral_storage
             || BTreeSet::from_iter(rest.arguments()) != BTreeSet::from_iter(self.arguments())
@@ -124,6 +108,14 @@ impl ScheduleFlags {
         Ok(())
     }
 
+    /// Also checks the image, which the command line does only once it has chosen one.
+    pub(crate) fn check_with_image(&self) -> Result<(), Error> {
+        self.check()?;
+        self.image
+            .as_deref()
+            .map_or(Ok(()), value_parsers::check_image)
+    }
+
     pub(crate) fn to_schedule<'a>(
         &'a self,
         ensemble: &'a EnsembleName,
@@ -142,6 +134,17 @@ impl ScheduleFlags {
             account_annotations: self.account_annotations(),
             flags: self.job_flags(),
         }
+    }
+
+    /// Returns the number of backups that the jobs keep, with its default.
+    pub(crate) fn keep_count(&self) -> Option<NonZeroU32> {
+        self.keep
+            .or(DEFAULT_KEEP_COUNT.filter(|_| self.keep_days.is_none()))
+    }
+
+    /// Returns the jobs' timeout in seconds, unless it is the default.
+    pub(crate) fn custom_timeout(&self) -> Option<u64> {
+        Some(self.timeout_seconds()).filter(|it| *it != DEFAULT_TIMEOUT.as_secs())
     }
 
     fn timeout_seconds(&self) -> u64 {
@@ -167,7 +170,7 @@ impl ScheduleFlags {
         );
         all.extend(account_annotation_flags(&self.account_annotations()));
         all.extend(self.job_flags());
-        if self.timeout_seconds() == DEFAULT_TIMEOUT.as_secs() {
+        if self.custom_timeout().is_none() {
             all.retain(|it| !it.starts_with("--timeout="));
         }
         all

@@ -80,7 +80,7 @@ async fn set_schedule(
     let job = existing_job(context, name, flags.dry_run).await?;
     let current = job.as_ref().and_then(declared_image);
     let earlier = job.as_ref().and_then(schedule_flags);
-    let earlier = earlier.and_then(|it| backup_schedule::parse_schedule(&it).ok());
+    let earlier = earlier.and_then(|it| backup_schedule::parse_schedule(&it));
     let image = match (
         JobImage::new(flags.image.as_deref(), RELEASE_IMAGE),
         current.as_deref(),

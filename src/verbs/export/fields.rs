@@ -8,15 +8,15 @@ use crate::apply::flags::ensemble_file::ClientCertificateSpec;
 use crate::apply::flags::ensemble_file::MonitoringSpec;
 use crate::apply::flags::ensemble_file::Spec;
 use crate::apply::flags::ensemble_file::UserSpec;
+use crate::backup::ScheduleFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::client_secret::DEFAULT_DAYS;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::settings::servers::IMAGE;
-use crate::error::Error;
 
 /// Returns the `spec` that declares this state. `base` has the ensemble's own defaults.
-pub(super) fn spec(state: &Declaration, base: &Ensemble) -> Result<Spec, Error> {
+pub(super) fn spec(state: &Declaration, backup: Option<&ScheduleFlags>, base: &Ensemble) -> Spec {
     let users = state.users.iter().map(|(name, paths)| UserSpec {
         name: name.clone(),
         paths: paths.iter().map(ToString::to_string).collect(),
@@ -28,20 +28,16 @@ pub(super) fn spec(state: &Declaration, base: &Ensemble) -> Result<Spec, Error> 
             name: name.clone(),
             days: Some(*days).filter(|it| *it != DEFAULT_DAYS),
         });
-    Ok(Spec {
+    Spec {
         settings: without_defaults(&state.ensemble, base),
         users: users.collect(),
         client_certificates: certificates.collect(),
-        backup: state
-            .backup
-            .as_deref()
-            .map(BackupSpec::from_arguments)
-            .transpose()?,
+        backup: backup.map(BackupSpec::from),
         monitoring: state
             .monitoring
             .clone()
             .map(|labels| MonitoringSpec { labels }),
-    })
+    }
 }
 
 /// Omits a field only if its value is the default both of this ensemble and of a new one. The image is always stated.

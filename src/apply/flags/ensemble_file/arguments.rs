@@ -1,28 +1,31 @@
-//! Passes the fields of a `spec` to the parsers of their settings, and those of a backup schedule to the
-//! flags with which its CronJob stores it.
+//! Passes the fields of a `spec` to the parsers of their settings, or to those of a backup schedule.
 
-use std::error::Error as _;
+use std::fmt::Display;
+use std::num::NonZeroU32;
 
-use clap::Arg;
-use clap::CommandFactory as _;
-use clap::builder::PossibleValue;
 use serde_json::Value;
-use serde_json::json;
 
 use crate::apply::flags::ensemble_file::problem::Problem;
 use crate::apply::flags::ensemble_file::spec::BackupSpec;
 use crate::apply::flags::ensemble_file::spec::Spec;
+use crate::backup::COMPRESSIONS;
 use crate::backup::ScheduleFlags;
-use crate::ensemble::notation::camel_case;
+use crate::backup::account_annotation;
+use crate::backup::parse_cron;
+use crate::backup::parse_store;
+use crate::ensemble::duration::duration;
 use crate::ensemble::settings;
 use crate::ensemble::settings::definition::Setting;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
+use crate::ensemble::settings::quantity;
 use crate::ensemble::settings::servers::REPLICAS;
+use crate::ensemble::settings::values::object_name;
 use crate::error::Error;
-use crate::error::Kind;
+use crate::flags::backup::S3EndpointFlags;
+use crate::flags::backup::parse_endpoint_url;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::update::UpdateFlags;
-use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
+use crate::flags::value_parsers::at_least_one;
 use crate::ui::format::spelling::nearest;
 
 /// Returns a flag's value for each part of a field, with the part's index or key.
@@ -95,37 +98,55 @@ fn with_meant_choice(problem: Problem, value: &str, choices: &[&str]) -> Problem
     }
 }
 
-/// Returns the field of `spec.backup` that stands for a flag of `backup`.
-pub(super) fn field_of(flag: &Arg) -> String {
-    match flag.get_long().unwrap_or_default() {
-        long if long == ACCOUNT_ANNOTATIONS.flag => ACCOUNT_ANNOTATIONS.field(),
-        long => camel_case(long),
+/// Returns `None` without a schedule or a destination, but only if the other fields are valid.
+pub(super) fn schedule(spec: &BackupSpec) -> Result<Option<ScheduleFlags>, Problem> {
+    let cron = spec.schedule.as_ref().filter(|it| *it != "none");
+    let schedule = parsed("schedule", cron, parse_cron)?;
+    let to = parsed("to", spec.to.as_ref(), parse_store)?;
+    let s3_secret = parsed("s3Secret", spec.s3_secret.as_ref(), object_name)?;
+    let storage = spec.ephemeral_storage.as_ref();
+    let ephemeral_storage = parsed("ephemeralStorage", storage, quantity::storage)?;
+    let mut service_account_annotation = Vec::new();
+    for (key, value) in &spec.service_account_annotations {
+        let pair = parsed(key, Some(format!("{key}={value}")), account_annotation);
+        service_account_annotation
+            .extend(pair.map_err(|it| it.under("serviceAccountAnnotations"))?);
     }
+    let keep = parsed("keep", spec.keep, at_least_one)?;
+    let keep_days = parsed("keepDays", spec.keep_days, at_least_one)?;
+    if let Some(given) = spec
+        .compression
+        .as_deref()
+        .filter(|it| !COMPRESSIONS.contains(it))
+    {
+        let problem = Problem::new(format!("expected one of {}", COMPRESSIONS.join(", ")));
+        return Err(with_meant_choice(problem, given, &COMPRESSIONS).under("compression"));
+    }
+    let url = parsed("s3Endpoint", spec.s3_endpoint.as_ref(), parse_endpoint_url)?;
+    let timeout = parsed("timeout", spec.timeout.as_ref(), duration)?;
+    Ok(schedule.zip(to).map(|(schedule, to)| ScheduleFlags {
+        schedule,
+        to,
+        image: spec.image.clone(),
+        s3_secret,
+        ephemeral_storage,
+        service_account_annotation,
+        keep,
+        keep_days,
+        compression: spec.compression.clone(),
+        endpoint: S3EndpointFlags { url },
+        encrypt_to: spec.encrypt_to.clone(),
+        timeout,
+    }))
 }
 
-/// Returns the arguments of a schedule, each of which is valid on its own.
-pub(super) fn schedule(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
-    let flags = ScheduleFlags::command().mut_args(|it| it.required(false));
-    let (fields, mut arguments) = (json!(backup), Vec::new());
-    for flag in flags.get_arguments() {
-        for (part, value) in values(&fields[field_of(flag)]) {
-            let argument = format!("--{}={value}", flag.get_long().unwrap_or_default());
-            if let Err(error) = flags.clone().try_get_matches_from([&argument]) {
-                let possible = flag.get_possible_values();
-                let choices: Vec<&str> = possible.iter().map(PossibleValue::get_name).collect();
-                let why = error.source().map_or_else(
-                    || format!("expected one of {}", choices.join(", ")),
-                    ToString::to_string,
-                );
-                let problem = with_meant_choice(Problem::new(why), &value, &choices);
-                let mut problem = problem.under(field_of(flag));
-                problem.path.extend(part);
-                return Err(problem);
-            }
-            arguments.push(argument);
-        }
-    }
-    Ok(arguments)
+fn parsed<T, E: Display>(
+    field: &str,
+    value: Option<impl ToString>,
+    parser: fn(&str) -> Result<T, E>,
+) -> Result<Option<T>, Problem> {
+    let value = value.map(|it| parser(&it.to_string())).transpose();
+    value.map_err(|why| Problem::new(why).under(field))
 }
 
 pub(super) fn problem(error: Error) -> Problem {
@@ -135,34 +156,22 @@ pub(super) fn problem(error: Error) -> Problem {
     }
 }
 
-impl BackupSpec {
-    /// Reads the arguments of `backup`, each of which is `--FLAG=VALUE`.
-    pub(crate) fn from_arguments(arguments: &[String]) -> Result<Self, Error> {
-        let (mut fields, mut encrypt_to) = (json!({}), Vec::new());
-        for (flag, value) in arguments
-            .iter()
-            .filter_map(|it| it.strip_prefix("--")?.split_once('='))
-        {
-            match (flag, value.parse::<u32>()) {
-                ("encrypt-to", _) => encrypt_to.push(value.to_owned()),
-                _ if flag == ACCOUNT_ANNOTATIONS.flag => {
-                    let (key, value) = value.split_once('=').unwrap_or_default();
-                    fields[ACCOUNT_ANNOTATIONS.field()][key] = value.into();
-                }
-                ("keep" | "keep-days", Ok(number)) => fields[camel_case(flag)] = number.into(),
-                _ => fields[camel_case(flag)] = value.into(),
-            }
+impl From<&ScheduleFlags> for BackupSpec {
+    fn from(flags: &ScheduleFlags) -> Self {
+        let recipients = flags.encrypt_to.iter();
+        Self {
+            schedule: Some(flags.schedule.clone()),
+            to: Some(flags.to.to_string()),
+            keep: flags.keep_count().map(NonZeroU32::get),
+            keep_days: flags.keep_days.map(NonZeroU32::get),
+            image: flags.image.clone(),
+            compression: flags.compression.clone(),
+            encrypt_to: recipients.map(|it| it.trim().to_owned()).collect(),
+            s3_endpoint: flags.endpoint.url.as_ref().map(ToString::to_string),
+            s3_secret: flags.s3_secret.clone(),
+            ephemeral_storage: flags.ephemeral_storage.as_ref().map(ToString::to_string),
+            service_account_annotations: flags.service_account_annotation.iter().cloned().collect(),
+            timeout: flags.custom_timeout().map(|it| format!("{it}s")),
         }
-        let others: Self = serde_json::from_value(fields).map_err(|error| {
-            Error::new(
-                Kind::Refused,
-                "an ensemble file cannot describe this backup schedule",
-            )
-            .caused_by(error)
-        })?;
-        Ok(Self {
-            encrypt_to,
-            ..others
-        })
     }
 }

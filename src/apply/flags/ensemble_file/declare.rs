@@ -11,7 +11,7 @@ use crate::apply::flags::ensemble_file::spec::ClientCertificateSpec;
 use crate::apply::flags::ensemble_file::spec::MonitoringSpec;
 use crate::apply::flags::ensemble_file::spec::Spec;
 use crate::apply::flags::ensemble_file::spec::UserSpec;
-use crate::backup::parse_schedule;
+use crate::backup::ScheduleFlags;
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::client_secret::DEFAULT_DAYS;
 use crate::ensemble::certificate::client_secret::MAX_DAYS;
@@ -39,6 +39,11 @@ impl Spec {
     /// Returns the equivalent flags of `create`, without the pod template.
     pub(crate) fn flags(&self) -> Result<EnsembleFlags, Error> {
         arguments::settings(self).map_err(Problem::in_spec)
+    }
+
+    pub(crate) fn schedule(&self) -> Result<Option<ScheduleFlags>, Error> {
+        let schedule = self.backup.as_ref().map(backup).transpose();
+        schedule.map_err(|it| it.under("backup").in_spec())
     }
 
     /// Returns the desired state. `base` has the values of omitted fields.
@@ -75,9 +80,9 @@ impl Spec {
             users: by_name(&self.users, user).map_err(|it| it.under("users"))?,
             client_certificates: by_name(&self.client_certificates, certificate)
                 .map_err(|it| it.under("clientCertificates"))?,
-            backup: backup.map_err(|it| it.under("backup"))?,
             monitoring: monitoring.map_err(|it| it.under("monitoring"))?,
         };
+        backup.map_err(|it| it.under("backup"))?;
         if !declared.client_certificates.is_empty() && !declared.ensemble.security.tls.is_on() {
             return Err(Problem::new("client certificates need TLS")
                 .hint("add tls: both")
@@ -153,7 +158,7 @@ fn certificate(client: &ClientCertificateSpec) -> Result<(String, u32), Problem>
     }
 }
 
-fn backup(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
+fn backup(backup: &BackupSpec) -> Result<ScheduleFlags, Problem> {
     if let Some(index) = backup
         .encrypt_to
         .iter()
@@ -169,20 +174,16 @@ fn backup(backup: &BackupSpec) -> Result<Vec<String>, Problem> {
                 .under("encryptTo"),
         );
     }
-    // The fields that are there come first, so that a missing one hides none of their mistakes.
-    let mut present = backup.clone();
-    present.schedule.take_if(|it| it == "none");
-    let given = arguments::schedule(&present)?;
-    if present.to.is_none() || present.schedule.is_none() {
+    let Some(flags) = arguments::schedule(backup)? else {
         return Err(
             Problem::new("backups need a schedule and a destination").hint(
                 "write backup: {schedule: \"@daily\", to: pvc/CLAIM}, or leave out backup to have \
                  none",
             ),
         );
-    }
-    parse_schedule(&given).map_err(arguments::problem)?;
-    Ok(given)
+    };
+    flags.check_with_image().map_err(arguments::problem)?;
+    Ok(flags)
 }
 
 fn monitoring(monitoring: &MonitoringSpec) -> Result<Labels, Problem> {

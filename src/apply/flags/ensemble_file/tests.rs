@@ -11,9 +11,20 @@ use serde_json::json;
 
 use super::*;
 use crate::backup::ScheduleFlags;
+use crate::backup::parse_schedule;
 use crate::ensemble::Ensemble;
+use crate::ensemble::notation::camel_case;
 use crate::ensemble::settings;
 use crate::flags::create::EnsembleFlags;
+use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
+
+/// Returns the field of `spec.backup` that stands for a flag of `backup`.
+fn field_of(flag: &clap::Arg) -> String {
+    match flag.get_long().unwrap() {
+        long if long == ACCOUNT_ANNOTATIONS.flag => ACCOUNT_ANNOTATIONS.field(),
+        long => camel_case(long),
+    }
+}
 
 /// A file in which the fields of `spec` start in line 5.
 fn file(spec: &str) -> String {
@@ -67,7 +78,7 @@ fn every_flag_has_a_documented_field() {
         .unwrap();
     let field_of = |flag: &clap::Arg| {
         let setting = settings::all().find(|it| flag.get_long() == Some(it.name.flag));
-        setting.map_or_else(|| arguments::field_of(flag), |it| it.name.field())
+        setting.map_or_else(|| field_of(flag), |it| it.name.field())
     };
     let flags: Vec<String> = command().get_arguments().map(field_of).collect();
     let only_flags: Vec<_> = flags
@@ -100,7 +111,7 @@ fn backup_has_the_flags_of_a_schedule() {
         .collect();
     let flags: BTreeSet<String> = ScheduleFlags::command()
         .get_arguments()
-        .map(arguments::field_of)
+        .map(field_of)
         .collect();
     assert_eq!(fields, flags);
 }
@@ -162,9 +173,56 @@ fn declares_what_other_verbs_create() {
         json!(declared.ensemble.pod_template),
         json!({"metadata": {"labels": {"a": "b"}}, "spec": {"serviceAccountName": "zk"}})
     );
-    let backup = declared.backup.unwrap();
-    assert_eq!(backup, ["--schedule=@daily", "--to=pvc/b", "--keep-days=3"]);
-    assert_eq!(BackupSpec::from_arguments(&backup).ok(), spec.backup);
+    let backup = spec.schedule().unwrap().unwrap();
+    assert_eq!(
+        backup.arguments(),
+        ["--schedule=@daily", "--to=pvc/b", "--keep-days=3"]
+    );
+    assert_eq!(Some(BackupSpec::from(&backup)), spec.backup);
+}
+
+#[test]
+fn the_fields_of_a_schedule_equal_their_flags() {
+    let spec = spec_of(
+        "backup: {schedule: '@daily', to: 's3://b/zk/', image: 'localhost/zk:1', s3Secret: keys, \
+         ephemeralStorage: 1Gi, serviceAccountAnnotations: {a: b=c}, keep: 2, keepDays: 3, \
+         compression: zstd, s3Endpoint: 'http://localhost:9000/', encryptTo: [age1x], timeout: 90s}",
+    );
+    let line = "--schedule=@daily --to=s3://b/zk/ --image=localhost/zk:1 --s3-secret=keys \
+        --ephemeral-storage=1Gi --service-account-annotation=a=b=c --keep=2 --keep-days=3 \
+        --compression=zstd --s3-endpoint=http://localhost:9000/ --encrypt-to=age1x --timeout=90s";
+    let arguments = spec.schedule().unwrap().unwrap().arguments();
+    assert_eq!(arguments.join(" "), line);
+    assert_eq!(
+        parse_schedule(&arguments).as_ref().map(BackupSpec::from),
+        spec.backup
+    );
+}
+
+#[test]
+fn a_wrong_value_of_a_schedule_names_its_field() {
+    for (field, expected) in [
+        ("to: b", "to: expected pvc/CLAIM"),
+        ("s3Secret: A", "s3Secret: "),
+        ("ephemeralStorage: 2GB", "ephemeralStorage: "),
+        (
+            "serviceAccountAnnotations: {a/b/c: d}",
+            "serviceAccountAnnotations.a/b/c: ",
+        ),
+        ("keepDays: 0", "keepDays: expected a number, 1 or more"),
+        (
+            "compression: Zstd",
+            "compression: expected one of gzip, zstd | did you mean zstd?",
+        ),
+        ("s3Endpoint: localhost", "s3Endpoint: expected a URL"),
+        ("timeout: soon", "timeout: "),
+    ] {
+        let error = errors(&[file(&format!("backup: {{{field}}}"))]);
+        assert!(
+            error.contains(&format!("spec.backup.{expected}")),
+            "{error}"
+        );
+    }
 }
 
 #[test]

@@ -143,7 +143,8 @@ impl Run<'_> {
             Box::pin(earlier_backups::check(
                 context,
                 self.flags,
-                &survey.declaration,
+                &survey.declaration.ensemble,
+                survey.backup.as_ref(),
             ))
             .await?;
         }
@@ -259,7 +260,8 @@ impl Run<'_> {
             if store::format(survey.origin()) < store::format(&desired) {
                 Box::pin(schedule::apply(
                     context,
-                    &survey.declaration,
+                    &survey.declaration.ensemble,
+                    survey.backup.as_ref(),
                     &survey.schedule.changes,
                 ))
                 .await?;
@@ -319,7 +321,7 @@ impl Run<'_> {
             .extend(grown_disks::size_of(survey.origin()).filter(|_| !survey.stages.is_empty()));
         if survey.schedule.is_removal() {
             history.backups_removed = Some(self.context.cluster.api_time());
-        } else if survey.declaration.backup.is_some() {
+        } else if survey.backup.is_some() {
             history.backups_removed = None;
         }
         let written = write_applied_record(
@@ -415,7 +417,8 @@ impl Run<'_> {
         self.done.extend_from_slice(&survey.certificates);
         if Box::pin(schedule::apply(
             context,
-            declaration,
+            &declaration.ensemble,
+            survey.backup.as_ref(),
             &survey.schedule.changes,
         ))
         .await?
