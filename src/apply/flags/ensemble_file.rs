@@ -3,9 +3,9 @@
 //! `node` parses the text, `shape` checks it against the types of `spec`, and `declare` passes the values to the parsers of
 //! the settings. `document` runs these steps for one document.
 
-mod arguments;
 mod declare;
 mod document;
+mod fields;
 mod kubernetes_forms;
 mod node;
 mod problem;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use crate::apply::flags::ensemble_file::arguments;
+use crate::apply::flags::ensemble_file::fields;
 use crate::apply::flags::ensemble_file::problem::Problem;
 use crate::apply::flags::ensemble_file::spec::BackupSpec;
 use crate::apply::flags::ensemble_file::spec::ClientCertificateSpec;
@@ -38,7 +38,7 @@ use crate::flags::security::user_name;
 impl Spec {
     /// Returns the equivalent flags of `create`, without the pod template.
     pub(crate) fn flags(&self) -> Result<EnsembleFlags, Error> {
-        arguments::settings(self).map_err(Problem::in_spec)
+        fields::settings(self).map_err(Problem::in_spec)
     }
 
     pub(crate) fn schedule(&self) -> Result<Option<ScheduleFlags>, Error> {
@@ -56,13 +56,13 @@ impl Spec {
     }
 
     fn validate(&self, mut base: Ensemble) -> Result<Declaration, Problem> {
-        let mut flags = arguments::settings(self)?;
+        let mut flags = fields::settings(self)?;
         // An ensemble may keep an old release, a harmful setting or an external Service, so only
         // `apply` can judge those.
         let stored = flags
             .change
             .store(&mut base, |it| [IMAGE, SERVICE_TYPE].contains(&it.name));
-        stored.map_err(arguments::problem)?;
+        stored.map_err(fields::problem)?;
         flags.change.set(IMAGE, None);
         base.config
             .extend(self.get::<Labels>(CONFIG).unwrap_or_default());
@@ -71,12 +71,12 @@ impl Spec {
         if let Some(template) = self.get(POD_TEMPLATE).filter(|it| *it != json!({})) {
             let template = pod_template::parse(template);
             base.pod_template =
-                Some(template.map_err(|it| arguments::problem(it).under("podTemplate"))?);
+                Some(template.map_err(|it| fields::problem(it).under("podTemplate"))?);
         }
         let backup = self.backup.as_ref().map(backup).transpose();
         let monitoring = self.monitoring.as_ref().map(monitoring).transpose();
         let declared = Declaration {
-            ensemble: flags.over(base).map_err(arguments::problem)?,
+            ensemble: flags.over(base).map_err(fields::problem)?,
             users: by_name(&self.users, user).map_err(|it| it.under("users"))?,
             client_certificates: by_name(&self.client_certificates, certificate)
                 .map_err(|it| it.under("clientCertificates"))?,
@@ -174,7 +174,7 @@ fn backup(backup: &BackupSpec) -> Result<ScheduleFlags, Problem> {
                 .under("encryptTo"),
         );
     }
-    let Some(flags) = arguments::schedule(backup)? else {
+    let Some(flags) = fields::schedule(backup)? else {
         return Err(
             Problem::new("backups need a schedule and a destination").hint(
                 "write backup: {schedule: \"@daily\", to: pvc/CLAIM}, or leave out backup to have \
@@ -182,7 +182,7 @@ fn backup(backup: &BackupSpec) -> Result<ScheduleFlags, Problem> {
             ),
         );
     };
-    flags.check_with_image().map_err(arguments::problem)?;
+    flags.check_with_image().map_err(fields::problem)?;
     Ok(flags)
 }
 
