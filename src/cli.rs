@@ -31,10 +31,10 @@ use crate::cluster::Env;
 use crate::cluster::ProbeTimeout;
 use crate::cluster::connect;
 use crate::engine::invocation::Invocation;
-use crate::ensemble::shell::Shell;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::text::shell::Shell;
 use crate::ui::Ui;
 use crate::ui::UiOptions;
 use crate::verbs::Command;
@@ -156,12 +156,10 @@ async fn run_verb(
     let connector = |connection| connect(connection).boxed_local();
     let invocation = Invocation::new(ui, globals.connection(), &connector);
     let verb = command.verb();
-    let work = async {
-        let result = Box::pin(command.run(&invocation)).await;
-        invocation.print_api_warnings();
-        result.map_err(|error| error.with_role_for(verb))
-    };
-    invocation.connection.suggested_flags().apply_to(work).await
+    ui.reword(|it| it.connection = invocation.connection.suggested_flags());
+    let result = Box::pin(command.run(&invocation)).await;
+    invocation.print_api_warnings();
+    result.map_err(|error| error.with_role_for(verb))
 }
 
 /// Connects to the cluster selected by the flags, the kubeconfig and the environment.
@@ -178,7 +176,7 @@ async fn connect_without_prompts(connection: Connection) -> Result<Cluster, Erro
 
 fn report_error(ui: &Ui, error: &Error) -> Exit {
     if error.kind != Kind::BrokenPipe {
-        ui.error(error, &error.hints);
+        error.print(ui);
     }
     error.exit()
 }

@@ -46,9 +46,10 @@ use crate::ensemble::forecast::Forecast;
 use crate::ensemble::intent::name::EnsembleName;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::store::applied_record;
-use crate::ensemble::suggestion::Suggestion;
 use crate::error::Error;
 use crate::poll::Pace;
+use crate::text::Text;
+use crate::text::text;
 use crate::ui::Ui;
 
 /// The terminal and the cluster connection that are passed to a verb.
@@ -84,11 +85,6 @@ impl Context<'_> {
         timeout + self.cluster.extra_time(seen.timeout_allowance())
     }
 
-    /// Appends `-n NAMESPACE` and the connection flags to a command for use in a hint.
-    pub(crate) fn in_namespace(&self, command: &Suggestion) -> String {
-        command.in_namespace(&self.cluster.namespace)
-    }
-
     /// Whether a file manages the ensemble, or `None` if its intent cannot be read. Some Roles may
     /// only get ConfigMaps, and others may only list them.
     pub(crate) async fn is_declared(&self, name: &EnsembleName) -> Option<bool> {
@@ -103,20 +99,15 @@ impl Context<'_> {
     }
 
     /// Like `Observed::advice`, for a caller that has not read the ensemble's intent.
-    pub(crate) async fn look_up_advice(
-        &self,
-        name: &EnsembleName,
-        change: &SettingChange,
-    ) -> String {
-        let [edit, command] =
-            [true, false].map(|it| change.advice(name, &self.cluster.namespace, it));
-        if edit == command {
+    pub(crate) async fn look_up_advice(&self, name: &EnsembleName, change: &SettingChange) -> Text {
+        let [edit, command] = [true, false].map(|it| change.advice(name, it));
+        if self.ui.word(&edit) == self.ui.word(&command) {
             return command;
         }
         match Box::pin(self.is_declared(name)).await {
             Some(true) => edit,
             Some(false) => command,
-            None => format!("{edit}, or if it has neither: {command}"),
+            None => text!("{}, or if it has neither: {}", edit, command),
         }
     }
 }

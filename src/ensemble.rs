@@ -6,7 +6,6 @@
 pub(crate) mod adoption;
 pub(crate) mod advisories;
 pub(crate) mod allowance;
-pub(crate) mod ambient;
 pub(crate) mod announcement;
 pub(crate) mod apply_history;
 pub(crate) mod assumptions;
@@ -46,7 +45,6 @@ pub(crate) mod server_mode;
 pub(crate) mod service_address_drift;
 pub(crate) mod setting_change;
 pub(crate) mod settings;
-pub(crate) mod shell;
 pub(crate) mod store;
 pub(crate) mod suggestion;
 pub(crate) mod text_input;

@@ -16,10 +16,14 @@ use crate::cluster::Fault;
 use crate::cluster::fault::forbidden::Denied;
 use crate::poll::Ended;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::Text;
+use crate::text::ToText;
+use crate::text::text;
 use crate::ui::FormatError;
 use crate::ui::PromptError;
 use crate::ui::RenderError;
 use crate::ui::SortError;
+use crate::ui::Ui;
 use crate::ui::UiError;
 
 /// The exit status of the process; see the module's table.
@@ -67,17 +71,16 @@ pub enum Kind {
 }
 
 /// A command's failure, with hints. Printed by `Ui::error`.
-#[derive(Debug, thiserror::Error)]
-#[error("{message}")]
+#[derive(Debug)]
 pub struct Error {
     /// The category of the failure.
     pub kind: Kind,
     /// One line: lower case, no full stop; or one of kubectl's own forms (`Error from server (NotFound): …`).
-    pub(crate) message: String,
+    pub(crate) message: Text,
     /// The underlying cause.
     pub(crate) source: Option<Box<dyn std::error::Error + Send + Sync>>,
     /// Suggested next steps, one line each.
-    pub(crate) hints: Vec<String>,
+    pub(crate) hints: Vec<Text>,
     /// The denial, if a missing permission caused the failure.
     pub(crate) lacks: Option<Box<Denied>>,
 }
@@ -92,7 +95,7 @@ pub(crate) struct SecretDenied {
 
 impl Error {
     /// An error without a cause and without hints.
-    pub fn new(kind: Kind, message: impl Into<String>) -> Self {
+    pub fn new(kind: Kind, message: impl Into<Text>) -> Self {
         Self {
             kind,
             message: message.into(),
@@ -109,7 +112,7 @@ impl Error {
 
     /// Adds a hint.
     #[must_use]
-    pub fn hint(mut self, text: impl Into<String>) -> Self {
+    pub fn hint(mut self, text: impl Into<Text>) -> Self {
         self.hints.push(text.into());
         self
     }
@@ -141,8 +144,9 @@ impl Error {
         let Some(role) = self.lacks.as_ref().and_then(|denied| denied.role(verb)) else {
             return self;
         };
-        let error = self.hint(format!(
-            "an administrator can grant all rights that {verb} needs: {role}"
+        let error = self.hint(text!(
+            "an administrator can grant all rights that {verb} needs: {}",
+            role
         ));
         if is_resumable {
             error.hint("then run the same command again")
@@ -161,21 +165,50 @@ impl Error {
             return self;
         };
         let (user, source) = (denied.user, self.source.take());
-        self.caused_by(SecretDenied { user, source }).hint(format!(
+        self.caused_by(SecretDenied { user, source }).hint(text!(
             "an ensemble with TLS or logins needs access to its Secrets, which an administrator \
-             can grant: {role}"
+             can grant: {}",
+            role
         ))
+    }
+
+    pub(crate) fn cause(&self) -> Option<&(dyn std::error::Error + 'static)> {
+        Some(self.source.as_deref()?)
     }
 
     /// Returns the first cause of this type.
     pub(crate) fn find_cause<T: std::error::Error + 'static>(&self) -> Option<&T> {
-        std::iter::successors(std::error::Error::source(self), |it| it.source())
-            .find_map(|it| it.downcast_ref())
+        std::iter::successors(self.cause(), |it| it.source()).find_map(|it| it.downcast_ref())
+    }
+
+    pub(crate) fn print(&self, ui: &Ui) {
+        ui.error(&self.message, self.cause(), &self.hints);
     }
 
     /// Returns the exit status for this error.
     pub fn exit(&self) -> Exit {
         self.kind.into()
+    }
+}
+
+impl ToText for Error {
+    fn to_text(&self) -> Text {
+        self.message.clone()
+    }
+}
+
+/// An error that has caused another. Its hints are dropped.
+#[derive(Debug, thiserror::Error)]
+#[error("{message}")]
+struct Cause {
+    message: String,
+    source: Option<Box<dyn std::error::Error + Send + Sync>>,
+}
+
+impl From<Error> for Box<dyn std::error::Error + Send + Sync> {
+    fn from(error: Error) -> Self {
+        let (message, source) = (error.message.unscoped(), error.source);
+        Box::new(Cause { message, source })
     }
 }
 
@@ -316,9 +349,9 @@ mod tests {
         let error = Error::new(Kind::Cluster, "listing pods failed")
             .caused_by(std::io::Error::other("reset"))
             .hint("kubectl get pods");
-        assert_eq!(error.to_string(), "listing pods failed");
+        assert_eq!(error.message, "listing pods failed");
         assert_eq!(error.hints, ["kubectl get pods"]);
-        let cause = std::error::Error::source(&error).unwrap();
+        let cause = error.cause().unwrap();
         assert_eq!(cause.to_string(), "reset");
     }
 }

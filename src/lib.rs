@@ -23,6 +23,7 @@
 //! | `plan` | The planners, the guard that judges a change by the findings, and the next step of an incident. It is pure. |
 //! | `manifest`, `health`, `rights`, `zookeeper` | Kubernetes objects, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
 //! | `ensemble` | The domain types. Its module `store` decodes the stored records of all releases. |
+//! | `text` | Messages, in which commands and settings stay typed until `ui` prints them. |
 //!
 //! The features are `security`, `backup`, `znode`, `tools`, `adopt` and `apply`, lowest first. The
 //! modules in a feature's folder are named after their layers, and follow the same rules. The core
@@ -68,6 +69,7 @@ mod sample;
 mod security;
 #[doc(hidden)]
 pub mod testing;
+mod text;
 mod tools;
 mod ui;
 mod verbs;

@@ -32,6 +32,7 @@ pub use crate::rights::requirement::IfDenied;
 pub use crate::rights::requirement::Need;
 pub use crate::rights::verb_spec::VerbSpec;
 pub use crate::testing::schema::schemas;
+pub use crate::text::ToText;
 pub use crate::ui::Capture;
 pub use crate::ui::Ui;
 pub use crate::ui::format::serialize::json;

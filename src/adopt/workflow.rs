@@ -62,6 +62,7 @@ use crate::observation::object_facts;
 use crate::plan::adopt_step::AdoptStep;
 use crate::plan::conflict::Resolution;
 use crate::rights::requirement::IfDenied;
+use crate::text::text;
 use crate::ui::Format;
 use crate::view::status::EnsembleStatus;
 use crate::view::steps::StepsView;
@@ -89,7 +90,7 @@ pub(crate) async fn run(
             if adoption.phase != Phase::Joining || !adoption.stopped.is_empty() =>
         {
             check_resumable(context, options, existing).await?;
-            let ensemble = preflight::with_flags(context, options, existing, flags)?;
+            let ensemble = preflight::with_flags(options, existing, flags)?;
             let holder = if adoption.involves_source() {
                 &options.source
             } else {
@@ -197,13 +198,13 @@ async fn print_result(
 ) -> Result<Exit, Error> {
     let name = &ensemble.name;
     if options.observe_only {
-        context.ui.hint(&format!(
+        context.ui.hint(&text!(
             "to move the votes and the clients: {}",
-            options.rerun_command(context, name, false)
+            options.rerun_command(name, false)
         ));
-        context.ui.hint(&format!(
+        context.ui.hint(&text!(
             "to remove the new servers: {}",
-            options.command(context, name, "--undo")
+            options.command(name, "--undo")
         ));
         return Ok(Exit::Success);
     }
@@ -217,7 +218,7 @@ async fn print_result(
         print_view(
             context,
             &options.steps.output,
-            &EnsembleStatus::new(&seen, &health::assess(&seen)),
+            &EnsembleStatus::new(&seen, &health::assess(&seen), &context.ui.wording()),
         )?;
     }
     let source = &ensemble.adoption_record().source;
@@ -231,7 +232,7 @@ async fn print_result(
             context.ui.warning(&format!(
                 "it is unknown what you can safely remove of the source: {fault}"
             ));
-            context.ui.hint(&options.command(context, name, ""));
+            context.ui.hint(&options.command(name, ""));
         }
     }
     Ok(Exit::Success)
@@ -247,11 +248,11 @@ pub(crate) async fn run_undo(context: &Context<'_>, options: &AdoptOptions) -> R
                 options.source
             ),
         )
-        .hint(context.in_namespace(&command!("kubectl zk status"))));
+        .hint(command!("kubectl zk status")));
     };
     let (name, adoption) = (&ensemble.name, ensemble.adoption_record());
     if !adoption.can_undo() {
-        return Err(undo::too_late_error(context, options, &ensemble));
+        return Err(undo::too_late_error(options, &ensemble));
     }
     if !options.is_dry_run() {
         let question = format!(
@@ -295,7 +296,7 @@ async fn find_adopter(
     ) {
         (None, Some(other)) if other.adoption_record().is_in_progress() => Err(options
             .refusal(&format!("ensemble {} is adopting it", other.name))
-            .hint(options.command(context, &other.name, ""))),
+            .hint(options.command(&other.name, ""))),
         (found, _) => Ok(found.cloned()),
     }
 }
@@ -326,9 +327,9 @@ async fn require_permissions(context: &Context<'_>) -> Result<(), Error> {
             missing.join(", ")
         ),
     )
-    .hint(format!(
+    .hint(text!(
         "this Role has all that it takes: {}",
-        context.in_namespace(&command!("kubectl zk rbac adopt"))
+        command!("kubectl zk rbac adopt")
     )))
 }
 
@@ -344,10 +345,9 @@ async fn check_resumable(
         } else {
             "its adoption is past the point at which --observe stops"
         };
-        return Err(options.refusal(why).hint(format!(
-            "to continue: {}",
-            context.in_namespace(&adoption.command(name))
-        )));
+        return Err(options
+            .refusal(why)
+            .hint(text!("to continue: {}", adoption.command(name))));
     }
     Box::pin(preflight::warn_of_flux(context, &adoption)).await;
     if adoption.is_in_progress() {
@@ -573,7 +573,7 @@ async fn conclude(
             "ensemble {name} serves all clients, but {why}, and its operator would start the old servers again"
         ),
     );
-    let [first, then] = owner_deletion(&adoption.source, owner, &context.cluster.namespace);
+    let [first, then] = owner_deletion(&adoption.source, owner);
     let last = "continue before you start any operator again, to see the remaining steps";
     Err(error.hint(first).hint(then).hint(last))
 }
@@ -587,9 +587,9 @@ async fn after_failure(
     lease: &ChangeLease<'_>,
     mut error: Error,
 ) -> Error {
-    let resume = format!(
+    let resume = text!(
         "to continue: {}",
-        options.rerun_command(context, name, options.observe_only)
+        options.rerun_command(name, options.observe_only)
     );
     let adoption = match tokio::time::timeout(
         context.cluster.deadline(),
@@ -617,7 +617,7 @@ async fn after_failure(
                 }
                 Err(why) => context
                     .ui
-                    .warning(&format!("the adoption could not be undone: {why}")),
+                    .warning(&text!("the adoption could not be undone: {}", why)),
             }
         }
         error = error.hint(
@@ -629,10 +629,9 @@ async fn after_failure(
              undo",
         );
     }
-    error.hint(resume).hint(format!(
-        "to undo: {}",
-        options.command(context, name, "--undo")
-    ))
+    error
+        .hint(resume)
+        .hint(text!("to undo: {}", options.command(name, "--undo")))
 }
 
 /// Prints the steps for `--dry-run` and `-o`. `outcome` completes "ensemble/zk OUTCOME".
@@ -648,7 +647,7 @@ fn report(
         name,
         &context.cluster.namespace,
         steps,
-        outcome.as_ref().err().map(Error::to_string),
+        outcome.as_ref().err().map(|it| context.ui.word(it)),
     );
     view.dry_run = options.is_dry_run();
     if view.dry_run && output.is_human_readable() {

@@ -50,6 +50,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
 use crate::rights::requirement::Need;
+use crate::text::text;
 use crate::view::backup_summary::FileView;
 use crate::view::backup_summary::Source;
 use crate::zookeeper::snapshot::exact_from_fuzzy::SnapshotSummary;
@@ -275,7 +276,7 @@ impl BackupCapture<'_> {
             }
             // The retry after a first refusal is silent.
             if refused.is_none() || before.is_some() {
-                context.ui.status(&format!("{error}: beginning again"));
+                context.ui.status(&text!("{}: beginning again", error));
             }
             let leads = || async { Ok::<_, Error>(self.leader().await.ok()) };
             leader = match poll::within(ELECTION_TIMEOUT + snapshot_time, leads).await {
@@ -292,10 +293,11 @@ impl BackupCapture<'_> {
         } else {
             None
         };
-        let command = disk_command(self.context, self.name, &leader.pod, directories);
-        error.hint(format!(
+        let command = disk_command(self.name, &leader.pod, directories);
+        error.hint(text!(
             "back up the server's files instead, and add any flags such as -o or --encrypt-to: \
-             {command}"
+             {}",
+            command
         ))
     }
 
@@ -382,9 +384,7 @@ fn at_committed_size(backup: &Backup) -> Option<serde_json::Value> {
 pub(crate) fn require_leaders_digest(backup: &Backup) -> Result<(), Error> {
     if backup.manifest.verified == Some(false) {
         let text = "the copy differs from the leader's data: their digests are not the same";
-        let Manifest {
-            name, namespace, ..
-        } = &backup.manifest;
+        let Manifest { name, .. } = &backup.manifest;
         let next = match backup.manifest.ensemble {
             Some(_) => command!("kubectl zk repair {} --data", name)
                 .purpose("save and compare the tree of each server"),
@@ -396,7 +396,7 @@ pub(crate) fn require_leaders_digest(backup: &Backup) -> Result<(), Error> {
                 "the leader's tree may be damaged; do not restart a server, which may have the \
                  only intact one",
             )
-            .hint(next.in_namespace(namespace)));
+            .hint(next));
     }
     Ok(())
 }

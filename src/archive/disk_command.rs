@@ -3,9 +3,11 @@
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Pod;
-use crate::ensemble::shell::quote;
-use crate::ensemble::shell::quote_posix;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
+use crate::text::shell::quote;
+use crate::text::shell::quote_posix;
+use crate::text::text;
 
 /// Lists the files of a server whose directories are unknown. `backup --from` refuses the result if
 /// it mixes the data of several servers.
@@ -23,23 +25,18 @@ pub(super) async fn data_directories(context: &Context<'_>, pod: &Pod) -> Option
 
 /// Returns a pipeline from `kubectl exec` to `backup --from`.
 pub(super) fn disk_command(
-    context: &Context<'_>,
     name: &EnsembleName,
     pod: &Pod,
     directories: Option<[String; 2]>,
-) -> String {
-    let backup = context.in_namespace(&command!("kubectl zk backup {} --from -", name));
-    format!("{} | {backup}", exec_command(context, pod, directories))
+) -> Text {
+    let backup = command!("kubectl zk backup {} --from -", name);
+    text!("{} | {}", exec_command(pod, directories), backup)
 }
 
 /// Returns a `kubectl exec` that writes an archive of the files to standard output.
-pub(super) fn exec_command(
-    context: &Context<'_>,
-    pod: &Pod,
-    directories: Option<[String; 2]>,
-) -> String {
-    let exec = context.in_namespace(&command!("kubectl exec {} -c {}", pod.name, pod.container));
-    format!("{exec} -- sh -c {}", quote(&pack_script(directories)))
+pub(super) fn exec_command(pod: &Pod, directories: Option<[String; 2]>) -> Text {
+    let exec = command!("kubectl exec {} -c {}", pod.name, pod.container);
+    text!("{} -- sh -c {}", exec, quote(&pack_script(directories)))
 }
 
 /// Packs the snapshots before the logs, so that the logs have every transaction that a snapshot has.

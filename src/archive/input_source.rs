@@ -263,10 +263,10 @@ mod tests {
             )
         };
         assert_eq!(
-            of(0).to_string(),
+            of(0).message,
             "s3://b/zk/ is a folder with no files directly in it: folders in it are not listed"
         );
         assert_eq!(of(2).hints, ["s3://b/zk/11.tgz", "s3://b/zk/10.tgz"]);
-        assert!(of(30).to_string().contains("of its 30 files") && of(30).hints.len() == LISTED);
+        assert!(of(30).message.shown().contains("of its 30 files") && of(30).hints.len() == LISTED);
     }
 }

@@ -5,9 +5,9 @@ use std::path::Path;
 use std::path::PathBuf;
 
 use crate::archive::format_detection::Format;
-use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::shell;
 use crate::zookeeper::snapshot::file_format::BadSnapshot;
 use crate::zookeeper::snapshot::txn_log::BadLog;
 
@@ -145,7 +145,7 @@ impl ReadError {
             Self::TempFolder(..) => Error::new(Kind::Usage, self.to_string()),
             cause => Error::new(Kind::Usage, what).caused_by(cause),
         };
-        Error { hints, ..error }
+        hints.into_iter().fold(error, Error::hint)
     }
 
     fn hints(&self, path: &Path) -> Vec<String> {

@@ -42,9 +42,11 @@ use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
+use crate::text::Text;
+use crate::text::text;
 use crate::ui::Progress;
 use crate::ui::format::units;
-use crate::ui::terminal::messages::error_chain;
+use crate::ui::terminal::messages::with_causes;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
 
@@ -114,13 +116,9 @@ impl ServerLogs {
         let leader = match leaders[..] {
             [leader] => leader.zxid.unwrap_or_default(),
             [] => {
-                return Err(unavailable(
-                    context,
-                    &seen,
-                    "no server responds as its leader",
-                ));
+                return Err(unavailable(&seen, "no server responds as its leader"));
             }
-            _ => return Err(unavailable(context, &seen, "it has more than one leader")),
+            _ => return Err(unavailable(&seen, "it has more than one leader")),
         };
         let in_sync = serving.into_iter().filter_map(|(id, status)| {
             let committed = committed(leader, &status)?;
@@ -136,7 +134,7 @@ impl ServerLogs {
                 "ensemble {name} has logged no transaction since it was created or restored"
             );
             let backup = command!("kubectl zk backup {}", name).purpose("to save its present data");
-            return Err(Error::new(Kind::NotFound, text).hint(context.in_namespace(&backup)));
+            return Err(Error::new(Kind::NotFound, text).hint(backup));
         }
         servers.sort_by_key(|it| (it.oldest_snapshot, leads(&it.status)));
         Ok((seen, servers))
@@ -314,7 +312,7 @@ fn skip_failure<T>(
 ) -> Result<Option<T>, Error> {
     match result {
         Err(error) if error.lacks.is_none() && error.kind != Kind::Usage => {
-            let why = error_chain(&error);
+            let why = with_causes(context.ui.word(&error), error.cause());
             context.ui.warning(&format!("skipping server {id}: {why}"));
             Ok(None)
         }
@@ -342,35 +340,32 @@ fn stalled() -> Error {
 
 /// Builds the error for an ensemble of which no server's logs can be used. Its cure may restart
 /// servers, so the first hint saves the files.
-pub(crate) fn unavailable(context: &Context<'_>, seen: &Observed, why: &str) -> Error {
+pub(crate) fn unavailable(seen: &Observed, why: &str) -> Error {
     let name = &seen.name;
     let text = format!("cannot read the committed transactions of ensemble {name}: {why}");
     let status = command!("kubectl zk status {}", name).purpose("to see the state of the servers");
-    copy_hints(context, seen, seen.members.keys().copied())
+    copy_hints(seen, seen.members.keys().copied())
         .into_iter()
-        .chain([context.in_namespace(&status)])
+        .chain([status.into()])
         .fold(Error::new(Kind::Refused, text), Error::hint)
 }
 
 /// Returns the commands that recover a tree from logs that are not known to be committed.
-pub(crate) fn copy_hints(
-    context: &Context<'_>,
-    seen: &Observed,
-    ids: impl IntoIterator<Item = ServerId>,
-) -> Vec<String> {
+pub(crate) fn copy_hints(seen: &Observed, ids: impl IntoIterator<Item = ServerId>) -> Vec<Text> {
     let copy = |id: ServerId| {
         let pod = seen.members[&id].pod.as_ref().filter(|it| it.running)?;
-        let exec = exec_command(context, pod, own_directories(seen, id));
-        Some(format!(
-            "save all logs of server {id} before it purges them: {exec} >server-{id}-{}.tgz",
+        let exec = exec_command(pod, own_directories(seen, id));
+        Some(text!(
+            "save all logs of server {id} before it purges them: {} >server-{id}-{}.tgz",
+            exec,
             seen.now
         ))
     };
-    let mut hints: Vec<String> = ids.into_iter().filter_map(copy).collect();
+    let mut hints: Vec<Text> = ids.into_iter().filter_map(copy).collect();
     if !hints.is_empty() {
         let recover = command!("kubectl zk backup {} --from FILE --before TIME", seen.name)
             .purpose("then recover from a copy, which may have writes that were never committed");
-        hints.push(context.in_namespace(&recover));
+        hints.push(recover.into());
     }
     hints
 }

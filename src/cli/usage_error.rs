@@ -20,6 +20,9 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::ensemble_or_member;
+use crate::text::Text;
+use crate::text::ToText as _;
+use crate::text::wording::Wording;
 use crate::ui::FormatError;
 use crate::ui::nearest;
 
@@ -62,10 +65,12 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
     built.build();
     let typed = cursor::read(&built, &texts);
     let connection = cursor::connection(&typed).unwrap_or_default();
-    let render = |command: Suggestion| {
-        let command = command.flag("-n", &connection.namespace);
-        connection.suggested_flags().during(|| command.in_cluster())
+    let wording = Wording {
+        namespace: connection.namespace.clone(),
+        connection: connection.suggested_flags(),
+        ..Wording::default()
     };
+    let render = |command: Suggestion| command.to_text().render(&wording);
     let mut told = Error::new(Kind::Usage, message(error, &path));
     if verb.is_empty() && ["get", "ls", "list", "describe"].contains(&unknown.as_str()) {
         told = told.hint(render(
@@ -86,8 +91,11 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
         && argument_name(&context_value(error, ContextKind::InvalidArg)) == "--replicas"
         && context_value(error, ContextKind::InvalidValue) == "0"
     {
-        told.hints
-            .extend(stop_and_start(typed.value("name")).map(render));
+        told.hints.extend(
+            stop_and_start(typed.value("name"))
+                .map(render)
+                .map(Text::from),
+        );
     }
     if let Some(hint) = znode_hint(error, verb) {
         return told.hint(render(hint));

@@ -22,6 +22,8 @@ use crate::cluster::fault::plugin_error::BadCredentials;
 use crate::ensemble::notation::Consent::ForceConflicts;
 use crate::ensemble::observed::trouble::admission::is_refused_user;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
+use crate::text::text;
 
 /// A failed API request.
 ///
@@ -265,17 +267,18 @@ impl Fault {
     }
 
     /// Returns hints for fixing the error, if any.
-    pub fn hints(&self) -> Vec<String> {
+    pub fn hints(&self) -> Vec<Text> {
         if let Some(hint) = self.server_message().and_then(admission::exemption) {
-            return vec![hint];
+            return vec![hint.into()];
         }
         match self {
             Self::Config(bad) => bad.hints(),
-            Self::Credentials(bad) => bad.hints(),
+            Self::Credentials(bad) => bad.hints().into_iter().map(Text::from).collect(),
             Self::Forbidden(denied) => denied.hints(),
             Self::Conflict { owners, .. } if !owners.is_empty() => {
-                vec![format!(
-                    "take the fields over with {ForceConflicts}, or leave them to their manager"
+                vec![text!(
+                    "take the fields over with {}, or leave them to their manager",
+                    ForceConflicts
                 )]
             }
             Self::NotFound { message, .. } if message.starts_with("namespaces \"") => {
@@ -290,7 +293,7 @@ impl Fault {
         }
     }
 
-    fn hint(&self) -> Option<String> {
+    fn hint(&self) -> Option<Text> {
         Some(match self {
             Self::Refused { .. } | Self::TimedOut { .. } => {
                 command!("kubectl config view --minify")
@@ -300,18 +303,22 @@ impl Fault {
             Self::Dns { .. } => command!("kubectl config view --minify")
                 .purpose("check the server's name")
                 .in_cluster(),
-            Self::Tls(detail) => return connection_hints::tls(detail).map(str::to_owned),
+            Self::Tls(detail) => {
+                return connection_hints::tls(detail)
+                    .map(str::to_owned)
+                    .map(Text::from);
+            }
             Self::Unconnected(detail) | Self::Cut(detail) => {
                 return connection_hints::connection(detail);
             }
             Self::Proxy(_) => {
-                "check HTTPS_PROXY and NO_PROXY, or proxy-url in the kubeconfig".to_owned()
+                "check HTTPS_PROXY and NO_PROXY, or proxy-url in the kubeconfig".into()
             }
             Self::Unauthorized => command!("kubectl auth whoami")
                 .purpose("the credentials are wrong or expired")
                 .in_cluster(),
             Self::Conflict { .. } => {
-                "the object changed in the meantime: run the command again".to_owned()
+                "the object changed in the meantime: run the command again".into()
             }
             Self::TooManyRequests { budget: true, .. } => {
                 command!("kubectl get poddisruptionbudget")
@@ -319,12 +326,12 @@ impl Fault {
                     .in_cluster()
             }
             Self::TooManyRequests { .. } => {
-                "the API server is overloaded: run the command again later".to_owned()
+                "the API server is overloaded: run the command again later".into()
             }
             Self::Upgrade(_) => {
                 "exec and port-forward need WebSocket: a proxy or load balancer in front of the \
                  API server may not support it"
-                    .to_owned()
+                    .into()
             }
             _ => return None,
         })

@@ -9,11 +9,11 @@ use crate::ensemble::assumptions::Action;
 use crate::ensemble::assumptions::Actions;
 use crate::ensemble::assumptions::violations;
 use crate::ensemble::observed::live_objects::LiveObjects;
-use crate::ensemble::suggestion::Suggestion;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::assumed_objects;
 use crate::plan::step::Step;
+use crate::text::Text;
 
 /// Checks a plan before its first write. `verb` completes "cannot VERB ensemble zk".
 pub(crate) async fn check_plan(
@@ -40,9 +40,9 @@ pub(crate) async fn check_goal(
 }
 
 /// Checks the next step, because an object can be edited while a command runs.
-pub(crate) fn check_step(context: &Context<'_>, seen: &Observed, step: &Step) -> Result<(), Error> {
+pub(crate) fn check_step(seen: &Observed, step: &Step) -> Result<(), Error> {
     let (actions, objects) = assumed_objects::of_steps(seen, std::slice::from_ref(step), false);
-    check(context, seen, &objects, &actions, "continue to change")
+    check(seen, &objects, &actions, "continue to change")
 }
 
 async fn check_ahead(
@@ -63,11 +63,10 @@ async fn check_ahead(
             )),
         }
     }
-    check(context, seen, &objects, actions, verb)
+    check(seen, &objects, actions, verb)
 }
 
 fn check(
-    context: &Context<'_>,
     seen: &Observed,
     objects: &LiveObjects,
     actions: &Actions,
@@ -83,8 +82,8 @@ fn check(
         seen.name,
         reasons.join("; ")
     );
-    let cures: BTreeSet<&Suggestion> = found.iter().flat_map(|it| &it.cures).collect();
-    let hints = cures.into_iter().map(|it| context.in_namespace(it));
+    let cures: BTreeSet<&Text> = found.iter().flat_map(|it| &it.cures).collect();
+    let hints = cures.into_iter().map(Text::from);
     Err(hints
         .fold(Error::new(Kind::Refused, text), Error::hint)
         .hint("then run the same command again"))

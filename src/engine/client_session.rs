@@ -79,7 +79,7 @@ pub(crate) async fn refuse_standalone(
         return Ok(());
     }
     let text = format!("cannot {action}: {}", describe_standalone(&found));
-    let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
+    let status = command!("kubectl zk status {}", seen.name);
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 
@@ -120,7 +120,7 @@ pub(crate) async fn first_session<'p>(
     failure: String,
     open: impl AsyncFn(&Pod) -> Result<Result<ServerSession, OpenSessionError>, Error>,
 ) -> Result<(ServerSession, &'p Pod), Error> {
-    let attempt = |servers| try_in_order(context, seen, servers, &failure, &open).boxed_local();
+    let attempt = |servers| try_in_order(seen, servers, &failure, &open).boxed_local();
     if servers.len() < 2 {
         return attempt(servers).await;
     }
@@ -141,7 +141,6 @@ pub(crate) async fn first_session<'p>(
 /// Tries the servers in the given order. An outer error of `open` ends the search, and so does a
 /// forbidden port-forward. If all servers fail, the error is `failure` with the last cause.
 async fn try_in_order<'p>(
-    context: &Context<'_>,
     seen: &Observed,
     servers: Vec<(ServerId, &'p Pod)>,
     failure: &str,
@@ -160,7 +159,7 @@ async fn try_in_order<'p>(
         };
         error = error.caused_by(format!("server {id}: {why}"));
     }
-    Err(error.hint(context.in_namespace(&command!("kubectl zk status {}", seen.name))))
+    Err(error.hint(command!("kubectl zk status {}", seen.name)))
 }
 
 /// Explains a failure to read the plugin's own certificate or SASL password.

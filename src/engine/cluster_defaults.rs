@@ -13,6 +13,7 @@ use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::settings::servers::default_cpu;
 use crate::error::Error;
 use crate::plan::create::cpu_request;
+use crate::text::text;
 
 /// Sets the network policy, the CPU request and the user id that suit the namespace, unless flags
 /// state them.
@@ -35,7 +36,7 @@ pub(crate) async fn with_cluster_defaults(
         Ok(is_assigned) => {
             ensemble.placement.run_as_user = variable_defaults::user(&ensemble, is_assigned);
         }
-        Err(fault) if fault.is_forbidden() => context.ui.warning(&format!(
+        Err(fault) if fault.is_forbidden() => context.ui.warning(&text!(
             "API discovery is forbidden, so it is unknown whether this is OpenShift: if it is, \
              create the ensemble with {}",
             RUN_AS_USER.set("none")
@@ -77,10 +78,8 @@ async fn default_cpu_request(
                 "no CPU request is added, because it is unknown whether the namespace allows one; \
                  this right is missing: {right}"
             ));
-            let update = CPU
-                .set(usual)
-                .advice(name, &context.cluster.namespace, false);
-            ui.hint(&format!("to add it later: {update}"));
+            let update = CPU.set(usual).advice(name, false);
+            ui.hint(&text!("to add it later: {}", update));
         }
     }
     Ok(request.unwrap_or_default())

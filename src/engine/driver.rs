@@ -62,6 +62,7 @@ use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::poll;
 use crate::poll::Pace;
+use crate::text::text;
 use crate::ui::Format;
 use crate::ui::Progress;
 use crate::ui::render;
@@ -221,7 +222,12 @@ impl<'a> Drive<'a> {
     fn report_failure(&self, error: Error, state: DriverState) -> Error {
         let (steps, error) = (state.steps.clone(), self.explain_error(error, state));
         let namespace = &self.context.cluster.namespace;
-        let view = StepsView::done(self.name, namespace, steps, Some(error.to_string()));
+        let view = StepsView::done(
+            self.name,
+            namespace,
+            steps,
+            Some(self.context.ui.word(&error)),
+        );
         let is_wanted = matches!(self.output, Format::Json | Format::Yaml);
         if is_wanted && let Ok(text) = render(&view, self.output, true, false) {
             // A write error must not hide the original failure.
@@ -255,7 +261,6 @@ impl<'a> Drive<'a> {
     /// Adds context and hints to a timeout or an interruption.
     fn explain_error(&self, error: Error, state: DriverState) -> Error {
         let status = command!("kubectl zk status {}", self.name);
-        let status = self.context.in_namespace(&status);
         let DriverState {
             last,
             missing,
@@ -264,9 +269,9 @@ impl<'a> Drive<'a> {
             ..
         } = state;
         let again = if run.acted {
-            &self.attempt.resume_hint
+            self.attempt.resume_hint.clone()
         } else {
-            RUN_AGAIN
+            RUN_AGAIN.into()
         };
         let error = if missing.is_empty() || error.lacks.is_some() {
             error
@@ -276,7 +281,7 @@ impl<'a> Drive<'a> {
         match error.kind {
             Kind::Deadline => {
                 let error = Error {
-                    message: self.timeout_message(&last),
+                    message: self.timeout_message(&last).into(),
                     hints: error.hints.clone(),
                     ..Error::new(Kind::Deadline, "").caused_by(error)
                 };
@@ -286,7 +291,7 @@ impl<'a> Drive<'a> {
                     .fold(error.hint(status).hint(again), Error::hint)
             }
             Kind::Interrupted | Kind::Terminated => {
-                error.hint(format!("nothing is lost: {again}")).hint(status)
+                error.hint(text!("nothing is lost: {}", again)).hint(status)
             }
             _ => error,
         }
@@ -350,7 +355,7 @@ impl<C> EnsembleReconciler<'_, C> {
                     let mut error =
                         refusal_error(context, seen, &refusal, &self.drive.attempt).await;
                     let logs = command!("kubectl zk logs {} --id {}", seen.name, id);
-                    error.hints.insert(0, context.in_namespace(&logs));
+                    error.hints.insert(0, logs.into());
                     return Err(error.caused_by(Setback::RefusedClients));
                 }
             }

@@ -41,7 +41,7 @@ pub(crate) async fn require_managed(
             )
             .await?
             {
-                Some(seen) => unmanaged_error::change_error(context, &seen, verb),
+                Some(seen) => unmanaged_error::change_error(&seen, verb),
                 None => not_found(context, name).await,
             },
         );
@@ -52,7 +52,7 @@ pub(crate) async fn require_managed(
             let text = format!("cannot {verb} ensemble {name}: {refusal}");
             let back = seen
                 .relabel_command()
-                .map(|it| context.in_namespace(&it.purpose("to restore the labels")));
+                .map(|it| it.purpose("to restore the labels"));
             return Err(back
                 .into_iter()
                 .fold(Error::new(Kind::Refused, text), Error::hint));
@@ -62,12 +62,7 @@ pub(crate) async fn require_managed(
     if seen.is_managed() {
         Ok(seen)
     } else {
-        Err(unless_deleted(
-            context,
-            name,
-            unmanaged_error::change_error(context, &seen, verb),
-        )
-        .await)
+        Err(unless_deleted(context, name, unmanaged_error::change_error(&seen, verb)).await)
     }
 }
 
@@ -202,9 +197,7 @@ pub(crate) fn servers_with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec
     let existing: Vec<ServerId> = existing.map(|member| member.id).collect();
     if existing.is_empty() {
         let error = Error::new(Kind::NotFound, format!("ensemble {name} has no pods"));
-        return Err(
-            error.hint(command!("kubectl zk status {}", name).in_namespace(&seen.namespace))
-        );
+        return Err(error.hint(command!("kubectl zk status {}", name)));
     }
     if let Some(id) = ids.iter().find(|id| !existing.contains(id)) {
         let what = format!("ensemble {name} has no server {id} with a pod");
@@ -219,10 +212,9 @@ pub(crate) fn servers_with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec
 }
 
 /// Builds the error for an ensemble that was deleted while the command ran.
-pub(crate) fn deleted_error(context: &Context<'_>, name: &EnsembleName) -> Error {
+pub(crate) fn deleted_error(name: &EnsembleName) -> Error {
     let text = format!("ensemble {name} is gone: someone deleted it, or the whole namespace");
-    Error::new(Kind::Cluster, text)
-        .hint(context.in_namespace(&command!("kubectl zk create {}", name)))
+    Error::new(Kind::Cluster, text).hint(command!("kubectl zk create {}", name))
 }
 
 /// Like `require_managed`, and also returns the intent, which must be readable.
@@ -234,8 +226,7 @@ pub(crate) async fn require_intent(
     let seen = require_managed(context, name, action).await?;
     let Some(ensemble) = seen.ensemble().cloned() else {
         context.cluster.check_list_access(name).await?;
-        let look =
-            context.in_namespace(&command!("kubectl get configmap {} -o yaml", name.intent()));
+        let look = command!("kubectl get configmap {} -o yaml", name.intent());
         return Err(Error::new(
             Kind::Refused,
             format!("cannot {action} ensemble {name}: its intent cannot be read"),

@@ -31,6 +31,7 @@ use crate::error::Kind;
 use crate::plan::members::unfinished;
 use crate::plan::step::Step;
 use crate::poll;
+use crate::text::text;
 use crate::zookeeper::message::Reconfig;
 
 /// The grace period in seconds for a server that is down. It has nothing to finish, because
@@ -70,7 +71,7 @@ pub(crate) async fn perform(
     {
         return Ok(StepOutcome::Unconfirmed(why));
     }
-    assumptions::check_step(context, seen, step)?;
+    assumptions::check_step(seen, step)?;
     match step {
         Step::Seal => quorum_wait::seal(context, seen)
             .await
@@ -153,7 +154,7 @@ async fn grow_disks(
         Err(error) if verb == Some(Operation::Replace) => {
             context
                 .ui
-                .warning(&format!("the new disk cannot grow to {size}: {error}"));
+                .warning(&text!("the new disk cannot grow to {size}: {}", error));
             Ok(StepOutcome::Done)
         }
         outcome => outcome,

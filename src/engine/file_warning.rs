@@ -5,6 +5,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::APPLIED;
 use crate::ensemble::suggestion::command;
+use crate::text::text;
 
 pub(crate) fn warn_if_declared(context: &Context<'_>, seen: &Observed) {
     if seen.applied_record().is_some() {
@@ -33,17 +34,14 @@ pub(crate) fn warn_of_recreation(context: &Context<'_>, seen: &Observed) {
 }
 
 fn warn(context: &Context<'_>, name: &EnsembleName) {
-    let end = context.in_namespace(&command!(
-        "kubectl annotate configmap {} {}-",
-        name.intent(),
-        APPLIED
-    ));
+    let end = command!("kubectl annotate configmap {} {}-", name.intent(), APPLIED);
     context.ui.warning(&format!(
         "a file manages ensemble {name}: unless the file gets this change too, the next `apply` \
          will undo it or refuse to run"
     ));
-    context.ui.hint(&format!(
+    context.ui.hint(&text!(
         "to manage the ensemble by hand, stop applying the file or uninstall its chart, and run: \
-         {end}"
+         {}",
+        end
     ));
 }

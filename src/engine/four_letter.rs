@@ -16,6 +16,8 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::Text;
+use crate::text::text;
 use crate::ui::format::serialize;
 use crate::zookeeper::admin;
 use crate::zookeeper::four_letter::cons;
@@ -46,8 +48,9 @@ impl FourLetterClient<'_> {
                 .add_tls_port(word, answer.clone())
                 .await
                 .unwrap_or_else(|why| {
-                    self.context.ui.warning(&format!(
-                        "the connections of the TLS port are missing, because {why}"
+                    self.context.ui.warning(&text!(
+                        "the connections of the TLS port are missing, because {}",
+                        why
                     ));
                     answer
                 })),
@@ -137,7 +140,7 @@ impl FourLetterClient<'_> {
 
     /// Explains how to whitelist the word. Only pods were observed, so a managed server is
     /// recognised by its pod's owner.
-    async fn whitelist_hint(&self, word: Word) -> String {
+    async fn whitelist_hint(&self, word: Word) -> Text {
         let name = &self.seen.name;
         let pod = self
             .seen
@@ -147,7 +150,7 @@ impl FourLetterClient<'_> {
         let set = name.stateful_set(self.id);
         let ours = ObjectRef::new("statefulset", &set);
         if self.seen.is_third_party() || pod.and_then(Pod::owner_ref) != Some(ours) {
-            return "add the word to 4lw.commands.whitelist in zoo.cfg".to_owned();
+            return "add the word to 4lw.commands.whitelist in zoo.cfg".into();
         }
         let words = match self.context.cluster.intent(name).await {
             Ok((Intent::Known(ensemble), _)) => ensemble.effective_config().remove(WHITELIST),
@@ -155,7 +158,7 @@ impl FourLetterClient<'_> {
         };
         let words = words.as_deref().unwrap_or("PRESENT_WORDS");
         let update = CONFIG.set_entry(WHITELIST, format!("{words},{word}"));
-        format!(
+        text!(
             "to allow it, with a rolling restart: {}",
             self.context.look_up_advice(name, &update).await
         )

@@ -61,7 +61,10 @@ impl<'a> Invocation<'a> {
 
     /// Opens a connection that the caller owns.
     pub(crate) async fn connect(&self) -> Result<Cluster, Error> {
-        (self.connector)(self.connection.clone()).await
+        let cluster = (self.connector)(self.connection.clone()).await?;
+        self.ui
+            .reword(|it| it.namespace = Some(cluster.namespace.clone()));
+        Ok(cluster)
     }
 
     /// Resolves the namespace without connecting.

@@ -60,7 +60,7 @@ mod tests {
             after_a_fault().replace_timeout(refused()).kind,
             Kind::Refused
         );
-        assert!(after_a_fault().attach_to_timeout(late()).source().is_some());
+        assert!(after_a_fault().attach_to_timeout(late()).cause().is_some());
         let passed = after_a_fault();
         passed.record::<()>(Ok(None)).unwrap();
         assert_eq!(passed.replace_timeout(late()).kind, Kind::Deadline);

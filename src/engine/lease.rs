@@ -33,7 +33,6 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
 use crate::ensemble::observed::change_state::revert_suggestion;
-use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -42,6 +41,7 @@ use crate::plan::conflict;
 use crate::plan::conflict::Resolution;
 use crate::plan::refusal::Refusal;
 use crate::poll;
+use crate::text::Text;
 
 /// Announces a change and fences the objects that it relies on. Waits up to `patience` for a running
 /// change that keeps the data. Only the runner calls it.
@@ -132,7 +132,7 @@ async fn announce(
 ) -> Result<Result<Option<Acquisition>, Fault>, Error> {
     let seen = match Box::pin(observe_change(context, name)).await {
         Ok(Some(seen)) => seen,
-        Ok(None) => return Err(deleted_error(context, name)),
+        Ok(None) => return Err(deleted_error(name)),
         Err(fault) => return Ok(Err(fault)),
     };
     let resolution = conflict::resolve_observed(goal, &seen);
@@ -140,7 +140,7 @@ async fn announce(
         if waits && conflict::can_wait_for_turn(&seen) {
             return Ok(Ok(None));
         }
-        let refusal = busy_refusal(context, &seen, why);
+        let refusal = busy_refusal(&seen, why);
         return Err(refusal_error(context, &seen, &refusal, attempt).await);
     }
     let change = announcement_for(context, goal, &resolution, seen.change.as_ref()).await?;
@@ -194,7 +194,7 @@ pub(crate) async fn check_conflict(
 ) -> Result<(), Error> {
     match conflict::resolve_observed(goal, seen) {
         Resolution::Refused(why) => {
-            let refusal = busy_refusal(context, seen, why);
+            let refusal = busy_refusal(seen, why);
             Err(refusal_error(context, seen, &refusal, attempt).await)
         }
         _ => assumptions::check_goal(context, seen, goal, attempt.action).await,
@@ -239,15 +239,14 @@ pub(crate) async fn announcement_for(
 }
 
 /// Describes the conflicting change, with commands to finish or revert it.
-fn busy_refusal(context: &Context<'_>, seen: &Observed, why: &'static str) -> Refusal {
+fn busy_refusal(seen: &Observed, why: &'static str) -> Refusal {
     let change = seen.change.clone().unwrap_or_else(Announcement::unreadable);
-    let typed = |command: Option<Suggestion>| command.map(|it| context.in_namespace(&it));
     Refusal::Busy {
         told: change.describe(seen.now),
         driven: change.is_lease_held(seen.now),
         why,
-        go_on: typed(change.aim.suggestion(&seen.name)),
-        back: typed(revert_suggestion(&change.aim, seen)),
+        go_on: change.aim.suggestion(&seen.name).map(Text::from),
+        back: revert_suggestion(&change.aim, seen).map(Text::from),
     }
 }
 
@@ -258,13 +257,13 @@ pub(crate) async fn preempted_error(
     what: &str,
 ) -> Error {
     let announced = match context.cluster.announced(name).await {
-        Err(fault) if fault.is_not_found() => return deleted_error(context, name),
+        Err(fault) if fault.is_not_found() => return deleted_error(name),
         Err(fault) => return fault.into(),
         Ok(announced) => announced,
     };
     let refusal = preempted_refusal(announced.as_ref(), context.cluster.now());
     let text = format!("cannot {what} ensemble {name}: {refusal}");
-    let status = context.in_namespace(&command!("kubectl zk status {}", name));
+    let status = command!("kubectl zk status {}", name);
     Error::new(Kind::Refused, text).hint(status)
 }
 

@@ -15,8 +15,10 @@ use crate::manifest::identity_secret;
 use crate::manifest::network_policy::restricts_clients;
 use crate::plan::incident::released_volumes::Remains;
 use crate::plan::incident::volume_commands;
+use crate::text::Text;
+use crate::text::text;
 
-pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec<String>> {
+pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec<Text>> {
     let cluster = context.cluster;
     let claims = cluster.list_own::<PersistentVolumeClaim>(name).await.ok()?;
     let (terminating, lasting): (Vec<_>, Vec<_>) = claims
@@ -38,7 +40,7 @@ pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec
     };
     let create = command!("kubectl zk create {}", name);
     let text = if has(labels::FOUNDED) {
-        commands.push(context.in_namespace(&create));
+        commands.push(create.into());
         "its disks were kept; to reuse them"
     } else if let Some(hints) = retained_volume_hints(context, name).await {
         return Some(hints);
@@ -46,12 +48,9 @@ pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec
         // It is being restored, or was deleted on purpose.
         return None;
     } else if lasting.is_empty() {
-        commands.insert(
-            0,
-            context.in_namespace(&command!("kubectl zk backup verify FILE")),
-        );
-        commands.push(context.in_namespace(&command!("kubectl zk delete {} --delete-data", name)));
-        commands.push(context.in_namespace(&create.args(["--from", "FILE"])));
+        commands.insert(0, command!("kubectl zk backup verify FILE").into());
+        commands.push(command!("kubectl zk delete {} --delete-data", name).into());
+        commands.push(create.args(["--from", "FILE"]).into());
         "its claims were deleted; unless the cluster's administrator finds their volumes, start again \
          from a backup; only an encrypted one restores the CAs and passwords that this deletes"
     } else {
@@ -66,16 +65,18 @@ pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec
                 .is_none_or(|it| !identity_secret::registered(it).is_empty());
         let size = identity.and_then(|it| known_identity(&it).founders.pop_last());
         commands.push(
-            context.in_namespace(
-                &create
-                    .flag("--replicas", size)
-                    .arg_if(may_be_secured, "FLAGS"),
-            ),
+            create
+                .flag("--replicas", size)
+                .arg_if(may_be_secured, "FLAGS")
+                .into(),
         );
         "its creation was not finished, and its settings are lost; add its flags, such as those for \
          TLS, logins and admitted clients, to this command"
     };
-    Some(vec![format!("{text}{rights}: {}", commands.join(" && "))])
+    Some(vec![text!(
+        "{text}{rights}: {}",
+        Text::join(commands, " && ")
+    )])
 }
 
 /// Whether objects are left that `delete` would have removed.
@@ -91,7 +92,7 @@ async fn release_commands(
     context: &Context<'_>,
     name: &EnsembleName,
     claims: &[&PersistentVolumeClaim],
-) -> Vec<String> {
+) -> Vec<Text> {
     let volumes: Vec<&str> = claims
         .iter()
         .filter_map(|it| it.spec.as_ref()?.volume_name.as_deref())
@@ -102,7 +103,7 @@ async fn release_commands(
     let delete = command!("kubectl delete pod {}", name.restore_pod());
     vec![
         volume_commands::retain_named(volumes.into_iter()),
-        context.in_namespace(&delete),
+        delete.into(),
     ]
 }
 
@@ -110,7 +111,7 @@ async fn release_commands(
 pub(crate) async fn retained_volume_hints(
     context: &Context<'_>,
     name: &EnsembleName,
-) -> Option<Vec<String>> {
+) -> Option<Vec<Text>> {
     let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
     let volumes = cluster.server_volumes(namespace, name).await.ok()?;
     let remains = Remains::of(&volumes)?;

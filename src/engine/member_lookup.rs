@@ -12,6 +12,9 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::Text;
+use crate::text::ToText as _;
+use crate::text::text;
 
 /// The cause of a "not found" error whose name is that of one of an ensemble's objects.
 #[derive(Debug, thiserror::Error)]
@@ -19,7 +22,7 @@ use crate::error::Kind;
 pub(crate) struct ObjectName {
     kind: &'static str,
     ensemble: String,
-    namespace: String,
+
     server: Option<ServerId>,
 }
 
@@ -36,14 +39,14 @@ impl ObjectName {
         Some(Self {
             kind,
             ensemble: seen.name.to_string(),
-            namespace: seen.namespace.clone(),
+
             server,
         })
     }
 
     /// Returns the command that was probably meant. It only reads, because a change that was meant
     /// for one object must not be repeated on its whole ensemble.
-    pub(crate) fn meant_command(&self, verb: &str, words: &[&str]) -> String {
+    pub(crate) fn meant_command(&self, verb: &str, words: &[&str]) -> Text {
         let same = command!("kubectl zk {} {}", verb, self.ensemble).args(words);
         let command = match verb {
             "exec" | "logs" => same.flag("--id", self.server),
@@ -51,9 +54,7 @@ impl ObjectName {
             "check" | "top" | "connection-string" | "export" => same,
             _ => command!("kubectl zk status {}", self.ensemble),
         };
-        command
-            .purpose("name the ensemble instead")
-            .in_namespace(&self.namespace)
+        command.purpose("name the ensemble instead").to_text()
     }
 }
 
@@ -103,14 +104,14 @@ async fn ensemble_of(context: &Context<'_>, kind: &str, name: &str) -> Result<En
                 cluster.namespace
             ),
         )
-        .hint(context.in_namespace(&command!("kubectl zk status")))
+        .hint(command!("kubectl zk status"))
     })?;
     if labelled.iter().any(|it| hides(it, &ensemble)) {
         let text = format!(
             "{kind}/{name} belongs to the third-party ensemble {ensemble}, but another ensemble has the same name, and the command would act on that one"
         );
-        let status = context.in_namespace(&command!("kubectl zk status {}", ensemble));
-        return Err(Error::new(Kind::Refused, text).hint(format!("to see the other: {status}")));
+        let status = command!("kubectl zk status {}", ensemble);
+        return Err(Error::new(Kind::Refused, text).hint(text!("to see the other: {}", status)));
     }
     Ok(ensemble)
 }

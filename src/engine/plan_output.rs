@@ -22,17 +22,13 @@ use crate::view::status::EnsembleStatus;
 use crate::view::steps::StepsView;
 
 /// Returns the plan's steps. Fails if they cannot all be predicted, for example without a quorum.
-pub(crate) fn require_complete_plan(
-    context: &Context<'_>,
-    seen: &Observed,
-    plan: Plan,
-) -> Result<Vec<Step>, Error> {
+pub(crate) fn require_complete_plan(seen: &Observed, plan: Plan) -> Result<Vec<Step>, Error> {
     let Some(reason) = plan.waits else {
         return Ok(plan.steps);
     };
     let name = &seen.name;
     let text = format!("cannot tell what would be done to ensemble {name}: {reason}");
-    let status = context.in_namespace(&command!("kubectl zk status {}", name));
+    let status = command!("kubectl zk status {}", name);
     Err(with_step(
         Error::new(Kind::Refused, text).hint(status),
         incident::cure(seen),
@@ -74,7 +70,7 @@ pub(crate) async fn print_result(
 pub(crate) async fn final_status(context: &Context<'_>, seen: &Observed) -> EnsembleStatus {
     let mut seen = Box::new(seen.clone());
     Box::pin(add_details(context, &mut seen, Depth::Status)).await;
-    EnsembleStatus::new(&seen, &health::assess(&seen))
+    EnsembleStatus::new(&seen, &health::assess(&seen), &context.ui.wording())
 }
 
 fn result_word<'a>(steps: &[Step], what: &'a str) -> &'a str {

@@ -25,6 +25,8 @@ use crate::error::Kind;
 use crate::error::Setback;
 use crate::manifest::predicted_pod_and_claim;
 use crate::plan::step::Step;
+use crate::text::Text;
+use crate::text::text;
 
 /// Returns a warning for each object that could not be read. The objects that the plugin creates on
 /// the way from `current` to `desired` need not exist yet.
@@ -84,10 +86,11 @@ pub(crate) async fn check(
     let error = refusal(desired, &why).caused_by(Setback::MissingDependency);
     Err(cures
         .iter()
-        .map(|it| context.in_namespace(it))
+        .map(Text::from)
         .fold(error, Error::hint)
-        .hint(format!(
-            "or update the ensemble with a corrected {POD_TEMPLATE}"
+        .hint(text!(
+            "or update the ensemble with a corrected {}",
+            POD_TEMPLATE
         )))
 }
 

@@ -16,6 +16,7 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest;
+use crate::text::text;
 
 const NO_CLIENTS: &str =
     "other NetworkPolicies select the servers, and none of them admits clients";
@@ -65,9 +66,11 @@ pub(crate) async fn with_updated_policy_mode(
                 desired.name
             ),
         );
-        return Err(error.hint(format!(
-            "name the clients with {ALLOW_FROM}, or go ahead with {} and {Force}",
-            NETWORK_POLICY.set("isolated")
+        return Err(error.hint(text!(
+            "name the clients with {}, or go ahead with {} and {}",
+            ALLOW_FROM,
+            NETWORK_POLICY.set("isolated"),
+            Force
         )));
     }
     warn(context, &desired, &ingress).await;
@@ -124,12 +127,10 @@ async fn with_default_policy(
     context.ui.warning(&format!(
         "no NetworkPolicy is added, so every pod can connect; {reason}"
     ));
-    let update = ALLOW_FROM.set_list([&cluster.namespace]).advice(
-        &ensemble.name,
-        &context.cluster.namespace,
-        false,
-    );
-    context.ui.hint(&format!("to add it later: {update}"));
+    let update = ALLOW_FROM
+        .set_list([&cluster.namespace])
+        .advice(&ensemble.name, false);
+    context.ui.hint(&text!("to add it later: {}", update));
     Ok(ensemble)
 }
 
@@ -147,7 +148,7 @@ async fn require_ingress(context: &Context<'_>, ensemble: &Ensemble) -> Result<I
     match obstacle(ensemble, &ingress) {
         Some(why) => Err(
             Error::new(Kind::Refused, format!("cannot add a NetworkPolicy: {why}"))
-                .hint(context.in_namespace(&command!("kubectl describe networkpolicy"))),
+                .hint(command!("kubectl describe networkpolicy")),
         ),
         None => Ok(ingress),
     }
@@ -189,18 +190,20 @@ fn blocks_all_clients(ensemble: &Ensemble, ingress: &Ingress) -> bool {
 async fn warn(context: &Context<'_>, ensemble: &Ensemble, ingress: &Ingress) {
     let ui = context.ui;
     if blocks_all_clients(ensemble, ingress) {
-        ui.warning(&format!(
-            "{NO_CLIENTS}; name your clients with {ALLOW_FROM}"
+        ui.warning(&text!(
+            "{NO_CLIENTS}; name your clients with {}",
+            ALLOW_FROM
         ));
     } else if ingress.admits_clients && !ensemble.allow_from.is_empty() {
-        ui.warning(&format!(
-            "another NetworkPolicy admits clients in addition to those of {ALLOW_FROM}"
+        ui.warning(&text!(
+            "another NetworkPolicy admits clients in addition to those of {}",
+            ALLOW_FROM
         ));
     }
     if ingress.neutral_mode() == PolicyMode::Open
         && let Some(group) = context.cluster.other_policy_apis().await.first()
     {
-        ui.warning(&format!(
+        ui.warning(&text!(
             "the ensemble's NetworkPolicy leaves its other ports open, and policies of {group} \
              were not read; if one of those isolates the pods, use {}",
             NETWORK_POLICY.set("isolated")
@@ -217,9 +220,10 @@ async fn warn_of_address_ranges(context: &Context<'_>, ensemble: &Ensemble) {
     }
     let apis = Box::pin(context.cluster.other_policy_apis()).await;
     if apis.iter().any(|it| it == CILIUM_API) {
-        context.ui.warning(&format!(
-            "with Cilium's default settings, an address range in {ALLOW_FROM} admits no pod or \
-             node of this cluster; name such clients by namespace or label"
+        context.ui.warning(&text!(
+            "with Cilium's default settings, an address range in {} admits no pod or \
+             node of this cluster; name such clients by namespace or label",
+            ALLOW_FROM
         ));
     }
 }

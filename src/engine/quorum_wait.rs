@@ -87,10 +87,10 @@ pub(crate) async fn wait(
             // The servers were recreated after a deletion had begun. The other objects were deleted
             // with the intent.
             Ok(Some(decided)) if !decided.seen.is_managed() => {
-                return Err(deleted_error(context, name));
+                return Err(deleted_error(name));
             }
             Ok(Some(decided)) => decided,
-            Ok(None) if existing.get() => return Err(deleted_error(context, name)),
+            Ok(None) if existing.get() => return Err(deleted_error(name)),
             Ok(None) => return Ok(None),
             // The API server may be briefly unavailable, and reads are safe to retry.
             Err(fault) if fault.is_transient() => {
@@ -137,7 +137,7 @@ pub(crate) async fn wait(
                     *last.borrow_mut() = fault.to_string();
                     Ok(None)
                 }
-                Err(fault) => Err(missing_identity_error(context, name, fault)),
+                Err(fault) => Err(missing_identity_error(name, fault)),
                 // All servers are in sync and no deletion has begun, so another observation would
                 // add only the seal.
                 Ok(seen)
@@ -158,7 +158,7 @@ pub(crate) async fn wait(
     let result = Box::pin(poll::until_with_pace(&pace, timeout, step)).await;
     drop(progress);
     let Err(error) = result else { return result };
-    let error = explain_wait_error(context, name, error, &last.take(), missing.take());
+    let error = explain_wait_error(name, error, &last.take(), missing.take());
     Err(diagnosis
         .take()
         .explain(context, error, incident::cure)
@@ -169,7 +169,7 @@ pub(crate) async fn wait(
 async fn try_closing(context: &Context<'_>, seen: &Observed, last: &RefCell<String>) -> bool {
     let closed = close_acls_before_seal(context, seen).await;
     closed
-        .map_err(|error| last.replace(error.to_string()))
+        .map_err(|error| last.replace(context.ui.word(&error)))
         .is_ok()
 }
 
@@ -203,7 +203,7 @@ async fn retry(context: &Context<'_>, member: &Member) -> bool {
 pub(crate) async fn seal(context: &Context<'_>, seen: &Observed) -> Result<Observed, Error> {
     close_acls_before_seal(context, seen).await?;
     let made = seal_and_mark(context, seen).await;
-    made.map_err(|fault| missing_identity_error(context, &seen.name, fault))
+    made.map_err(|fault| missing_identity_error(&seen.name, fault))
 }
 
 /// Whichever command verifies the first quorum also closes the ACLs of a new ensemble.
@@ -309,17 +309,13 @@ async fn mark_disks(
 }
 
 /// Suggests `create` if the identity Secret is missing, because it recreates that where possible.
-pub(crate) fn missing_identity_error(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    fault: Fault,
-) -> Error {
+pub(crate) fn missing_identity_error(name: &EnsembleName, fault: Fault) -> Error {
     let gone = fault.is_not_found();
     let error = Error::from(fault);
     if !gone {
         return error;
     }
-    error.hint(context.in_namespace(&command!("kubectl zk create {}", name)))
+    error.hint(command!("kubectl zk create {}", name))
 }
 
 /// Returns a fingerprint of the servers' stages, used to detect progress.

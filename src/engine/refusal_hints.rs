@@ -6,17 +6,17 @@ use crate::engine::Context;
 use crate::engine::four_letter::require_probe_permission;
 use crate::engine::incident_hints;
 use crate::ensemble::Observed;
-use crate::ensemble::ServerId;
 use crate::ensemble::announcement::LEASE_DURATION_SECS;
 use crate::ensemble::service_address_drift::address_repair_command;
 use crate::ensemble::settings::servers::REPLICAS;
-use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
 use crate::plan::incident;
 use crate::plan::refusal::Refusal;
+use crate::text::Text;
+use crate::text::text;
 
 /// Describes an operation for error messages.
 #[derive(Clone)]
@@ -24,9 +24,9 @@ pub(crate) struct Attempt<'a> {
     /// Completes "cannot WHAT ensemble zk".
     pub(crate) action: &'a str,
     /// The hint shown when a server cannot start.
-    pub(crate) stuck_hint: String,
+    pub(crate) stuck_hint: Text,
     /// The hint shown after an interruption.
-    pub(crate) resume_hint: String,
+    pub(crate) resume_hint: Text,
 }
 
 /// The default hint after an interruption.
@@ -40,29 +40,28 @@ impl<'a> Attempt<'a> {
     pub(crate) fn of(action: &'a str) -> Self {
         Self {
             action,
-            stuck_hint: RUN_AGAIN.to_owned(),
-            resume_hint: RUN_AGAIN.to_owned(),
+            stuck_hint: RUN_AGAIN.into(),
+            resume_hint: RUN_AGAIN.into(),
         }
     }
 
     /// Describes an operation that stops at a server which cannot start.
     pub(crate) fn rolling(action: &'a str) -> Self {
         Self {
-            stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
+            stuck_hint: "once the cause is fixed, run the same command again".into(),
             ..Self::of(action)
         }
     }
 
     /// Returns the hint that reverts the operation, if there is one.
-    pub(crate) fn way_back(&self) -> Option<&str> {
-        Some(self.stuck_hint.as_str()).filter(|it| it.starts_with(GO_BACK))
+    pub(crate) fn way_back(&self) -> Option<&Text> {
+        Some(&self.stuck_hint).filter(|it| it.unscoped().starts_with(GO_BACK))
     }
 
     /// Describes a change of the member list.
     pub(crate) fn members() -> Self {
         Self {
-            stuck_hint: "once the cause is fixed, run the same command again, or scale back"
-                .to_owned(),
+            stuck_hint: "once the cause is fixed, run the same command again, or scale back".into(),
             ..Self::of("change the members of")
         }
     }
@@ -97,7 +96,7 @@ pub(crate) async fn refusal_error(
         return with_own_hints(context, seen, refusal, attempt, error).await;
     };
     let status = command!("kubectl zk status {}", seen.name).purpose("for the step after that");
-    let error = incident_hints::with_step(error, Some(step)).hint(context.in_namespace(&status));
+    let error = incident_hints::with_step(error, Some(step)).hint(status);
     match refusal {
         Refusal::Stuck(_) => error.caused_by(Setback::StuckServer),
         _ => error,
@@ -112,8 +111,7 @@ async fn with_own_hints(
     attempt: &Attempt<'_>,
     error: Error,
 ) -> Error {
-    let in_namespace = |command: &Suggestion| context.in_namespace(command);
-    let status = in_namespace(&command!("kubectl zk status {}", seen.name));
+    let status = command!("kubectl zk status {}", seen.name);
     match refusal {
         Refusal::Unseen(_) => match context.cluster.check_list_access(&seen.name).await {
             Err(fault) => fault.into(),
@@ -122,15 +120,12 @@ async fn with_own_hints(
         Refusal::Relabelled(_) => {
             let back = seen
                 .relabel_command()
-                .map(|it| in_namespace(&it.purpose("to restore the labels")));
+                .map(|it| it.purpose("to restore the labels"));
             back.into_iter().fold(error, Error::hint)
         }
         Refusal::Unreadable(_) => {
             let intent = seen.name.intent();
-            error.hint(in_namespace(&command!(
-                "kubectl get configmap {} -o yaml",
-                intent
-            )))
+            error.hint(command!("kubectl get configmap {} -o yaml", intent))
         }
         Refusal::Busy {
             go_on,
@@ -146,26 +141,35 @@ async fn with_own_hints(
             });
             let finish = go_on
                 .iter()
-                .map(|command| format!("to finish that: {command}"));
+                .map(|command| text!("to finish that: {}", command));
             let back = back
                 .iter()
-                .map(|command| format!("or to revert it: {command}"));
+                .map(|command| text!("or to revert it: {}", command));
             wait.into_iter()
+                .map(Text::from)
                 .chain(finish)
                 .chain(back)
                 .fold(error, Error::hint)
         }
         Refusal::Drifted(_) | Refusal::Alone(_) => error.hint(address_repair_command(seen)),
-        Refusal::Misled(_) | Refusal::OtherImage(_) => error.hint(in_namespace(&command!(
+        Refusal::Misled(_) | Refusal::OtherImage(_) => error.hint(command!(
             "kubectl zk update {} --force-conflicts",
             seen.name
-        ))),
+        )),
         Refusal::Stuck(stuck) => {
-            let error = match stuck.iter().find_map(|(id, _)| fix(seen, *id)) {
-                Some(fix) => error.hint(in_namespace(&fix)),
-                None => error,
+            let trouble = |id| {
+                seen.members
+                    .get(id)?
+                    .trouble(seen)
+                    .filter(|it| it.fix.is_some())
             };
-            error
+            let trouble = stuck.iter().find_map(|(id, _)| trouble(id));
+            let hints = trouble
+                .into_iter()
+                .flat_map(|it| [it.advice, it.fix])
+                .flatten();
+            hints
+                .fold(error, Error::hint)
                 .caused_by(Setback::StuckServer)
                 .hint(status)
                 .hint(&attempt.stuck_hint)
@@ -182,10 +186,4 @@ async fn with_own_hints(
         ),
         _ => error.hint(status),
     }
-}
-
-/// Returns the command that fixes a server's startup failure.
-fn fix(seen: &Observed, id: ServerId) -> Option<Suggestion> {
-    let member = seen.members.get(&id)?;
-    member.trouble(seen)?.suggestion()
 }

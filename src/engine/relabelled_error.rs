@@ -9,6 +9,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 
 /// Fails if the ensemble was relabelled. `verb` completes "cannot VERB ensemble zk".
 pub(crate) async fn refuse_relabelled(
@@ -36,8 +37,8 @@ pub(crate) async fn refuse_relabelled(
             name
         )
     };
-    Err(Error::new(Kind::Refused, text).hint(format!(
+    Err(Error::new(Kind::Refused, text).hint(text!(
         "to restore the labels: {}",
-        context.in_namespace(&back.unwrap_or_else(of_it))
+        back.unwrap_or_else(of_it)
     )))
 }

@@ -11,6 +11,7 @@ use crate::flags::dry_run::DryRun;
 use crate::health::finding::Finding;
 use crate::health::impact::risky_edits;
 use crate::plan::step::Step;
+use crate::text::text;
 use crate::ui::Format;
 
 /// How to show a rolling change, and how long it may take.
@@ -74,7 +75,7 @@ pub(crate) fn warn_of_drift(
     for finding in risky_edits(seen).filter(wanted) {
         let (what, update) = (finding.what, finding.fix.unwrap_or_default());
         let stays = "this command keeps that edit, and a new pod inherits any edit of its template";
-        let text = format!("{what}; {stays}; to take it back: {update}");
+        let text = text!("{}; {stays}; to take it back: {}", what, update);
         context.ui.warning(&text);
     }
 }

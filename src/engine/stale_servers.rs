@@ -74,7 +74,7 @@ pub(crate) fn undecided(seen: &Observed, why: &str) -> Error {
         seen.name
     );
     let status = command!("kubectl zk status {}", seen.name);
-    Error::new(Kind::Refused, text).hint(status.in_namespace(&seen.namespace))
+    Error::new(Kind::Refused, text).hint(status)
 }
 
 async fn count_leaders(context: &Context<'_>, seen: &Observed) -> usize {

@@ -23,6 +23,8 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::incident;
 use crate::plan::step::Reason;
+use crate::text::Text;
+use crate::text::text;
 
 /// The number of lines shown from a crashed server's log.
 const LOG_LINES: i64 = 8;
@@ -53,16 +55,16 @@ pub(crate) async fn startup_error(
     seen: &Observed,
     stuck: &[(ServerId, Trouble)],
 ) -> Error {
-    let causes: Vec<String> = stuck
+    let causes: Vec<Text> = stuck
         .iter()
-        .map(|(id, trouble)| format!("server {id}: {}", trouble.what))
+        .map(|(id, trouble)| text!("server {id}: {}", trouble.description()))
         .collect();
     let mut error = Error::new(
         Kind::Cluster,
-        format!(
+        text!(
             "ensemble {} cannot come up; {}",
             seen.name,
-            causes.join("; ")
+            Text::join(causes, "; ")
         ),
     );
     if let Some((id, _)) = stuck.first()
@@ -84,9 +86,7 @@ pub(crate) async fn startup_error(
             "if it was deleted, the provisioner has reused its directory; destroy it, and \
              then create the ensemble again",
         );
-        return error
-            .hint(context.in_namespace(&status))
-            .hint(context.in_namespace(&delete));
+        return error.hint(status).hint(delete);
     }
     // An ensemble without data can simply be created anew.
     if seen.may_be_bootstrapped()
@@ -96,12 +96,12 @@ pub(crate) async fn startup_error(
     }
     for fix in stuck
         .iter()
-        .filter_map(|(_, trouble)| trouble.suggestion())
+        .filter_map(|(_, trouble)| trouble.fix.clone())
         .take(1)
     {
-        error = error.hint(context.in_namespace(&fix));
+        error = error.hint(fix);
     }
-    with_leftover_hints(context, &seen.name, seen.may_be_bootstrapped(), error)
+    with_leftover_hints(&seen.name, seen.may_be_bootstrapped(), error)
 }
 
 /// Fails if the quorum depends on a server that will not come back by itself.
@@ -118,7 +118,7 @@ pub(crate) async fn fail_if_stuck(
     if is_due && let Some(why) = incident_hints::stuck_server(context, seen, &reason).await {
         let error = Error::new(
             Kind::Cluster,
-            format!("ensemble {} cannot come up; {why}", seen.name),
+            text!("ensemble {} cannot come up; {why}", seen.name),
         );
         let step = incident::cure(&*incident_hints::examine(context, seen).await);
         return Err(incident_hints::with_step(error, step));
@@ -148,13 +148,12 @@ async fn crash_log(context: &Context<'_>, seen: &Observed, id: ServerId) -> Opti
 
 /// Adds context and hints to a timeout or an interruption.
 pub(crate) fn explain_wait_error(
-    context: &Context<'_>,
     name: &EnsembleName,
     error: Error,
     last: &str,
     missing: Vec<Permission>,
 ) -> Error {
-    let status = context.in_namespace(&command!("kubectl zk status {}", name));
+    let status = command!("kubectl zk status {}", name);
     let error = match error.kind {
         Kind::Deadline => Error::new(Kind::Deadline, timeout_message(name, last))
             .caused_by(error)

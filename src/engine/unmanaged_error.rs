@@ -3,23 +3,24 @@
 
 use std::collections::BTreeSet;
 
-use crate::engine::Context;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::Text;
+use crate::text::text;
 
 /// Refuses to change an ensemble that the plugin did not create. `verb` completes "cannot VERB
 /// ensemble zk".
-pub(crate) fn change_error(context: &Context<'_>, seen: &Observed, verb: &str) -> Error {
+pub(crate) fn change_error(seen: &Observed, verb: &str) -> Error {
     let name = &seen.name;
     if seen.has_lost_intent() {
         let text = format!(
             "cannot {verb} ensemble {name}: ConfigMap {name} (the intent) is missing, but its StatefulSets exist"
         );
-        let status = context.in_namespace(&command!("kubectl zk status {}", name));
-        return Error::new(Kind::Refused, text).hint(format!("see how to fix it: {status}"));
+        let status = command!("kubectl zk status {}", name);
+        return Error::new(Kind::Refused, text).hint(text!("see how to fix it: {}", status));
     }
     let managed_by = seen
         .maker
@@ -34,20 +35,16 @@ pub(crate) fn change_error(context: &Context<'_>, seen: &Observed, verb: &str) -
     );
     let status = command!("kubectl zk status {}", name);
     let how = seen.maker.as_ref().and_then(|managed_by| managed_by.how);
-    Error::new(Kind::Refused, text)
-        .hint(how.map_or_else(|| context.in_namespace(&status), str::to_owned))
+    Error::new(Kind::Refused, text).hint(how.map_or(status.into(), Text::from))
 }
 
 /// Refuses `delete` and suggests the equivalent kubectl command.
-pub(crate) fn delete_error(context: &Context<'_>, seen: &Observed) -> Error {
+pub(crate) fn delete_error(seen: &Observed) -> Error {
     let mut things = pod_owners(seen);
     things.extend(services(seen));
     let delete = command!("kubectl delete --ignore-not-found").args(things);
-    change_error(context, seen, "delete")
-        .hint(format!(
-            "to delete its known objects: {}",
-            context.in_namespace(&delete)
-        ))
+    change_error(seen, "delete")
+        .hint(text!("to delete its known objects: {}", delete))
         .hint("this does not delete its PersistentVolumeClaims and their data")
 }
 

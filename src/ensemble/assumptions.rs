@@ -16,8 +16,8 @@ use crate::ensemble::observed::live_objects::patch_command;
 use crate::ensemble::observed::live_objects::reset_ordinals_command;
 use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
 use crate::ensemble::settings::servers::REPLICAS;
-use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
 
 /// What a step does to one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,7 +45,7 @@ pub(crate) enum Action {
 pub(crate) type Actions = BTreeSet<(ServerId, Action)>;
 
 /// A description, in which `SERVERS` stands for the affected servers, and the command that cures it.
-type Broken = Option<(String, Suggestion)>;
+type Broken = Option<(String, Text)>;
 
 /// The actions that make an assumption, and its test.
 type Assumption = (&'static [Action], fn(&Server<'_>) -> Broken);
@@ -75,7 +75,7 @@ pub(crate) struct Violation {
     pub(crate) what: String,
     pub(crate) servers: BTreeSet<ServerId>,
     /// The commands that make it hold, without a namespace.
-    pub(crate) cures: BTreeSet<Suggestion>,
+    pub(crate) cures: BTreeSet<Text>,
 }
 
 /// Returns what these actions would wrongly assume if the ensemble had these objects.
@@ -155,7 +155,7 @@ impl Server<'_> {
 
     /// Returns the way back to the server's own claim if another claim may have writes that no
     /// quorum can give back.
-    fn copy_back_advice(&self) -> Option<Suggestion> {
+    fn copy_back_advice(&self) -> Option<Text> {
         let (own, current) = (self.own_mount()?, self.last_mount()?);
         let is_bound = self
             .member
@@ -168,15 +168,17 @@ impl Server<'_> {
         })?;
         let (own, set) = (own.claim?, self.seen.name.stateful_set(self.id));
         Some(
-            command!("kubectl delete statefulset {}", set).purpose(format!(
-                "copy any newer data from claim {other} to the root of claim {own}, and only then \
-                 run"
-            )),
+            command!("kubectl delete statefulset {}", set)
+                .purpose(format!(
+                    "copy any newer data from claim {other} to the root of claim {own}, and only \
+                 then run"
+                ))
+                .into(),
         )
     }
 
-    fn revert_command(&self) -> Suggestion {
-        command!("kubectl zk update {} --force-conflicts", self.seen.name)
+    fn revert_command(&self) -> Text {
+        command!("kubectl zk update {} --force-conflicts", self.seen.name).into()
     }
 }
 
@@ -212,7 +214,7 @@ fn has_a_replica(server: &Server<'_>) -> Broken {
     let set = server.seen.name.stateful_set(server.id);
     Some((
         format!("StatefulSet {set} was scaled to 0, so it creates no pod"),
-        command!("kubectl scale statefulset {} --replicas 1", set),
+        command!("kubectl scale statefulset {} --replicas 1", set).into(),
     ))
 }
 
@@ -221,7 +223,7 @@ fn ordinals_start_at_zero(server: &Server<'_>) -> Broken {
     let what = "spec.ordinals.start is not 0 for SERVERS: a pod with another ordinal gets another disk, and refuses to start";
     Some((
         what.to_owned(),
-        reset_ordinals_command(&server.member.workload.as_ref()?.name),
+        reset_ordinals_command(&server.member.workload.as_ref()?.name).into(),
     ))
 }
 
@@ -277,7 +279,9 @@ fn has_one_budget(server: &Server<'_>) -> Broken {
                  only one select the servers",
                 others.join(" and ")
             ),
-            command!("kubectl describe poddisruptionbudget").args(others),
+            command!("kubectl describe poddisruptionbudget")
+                .args(others)
+                .into(),
         )),
     }
 }
@@ -339,7 +343,8 @@ fn no_other_pod_uses_the_claim(server: &Server<'_>) -> Broken {
         ),
         command!("kubectl describe pod")
             .args(pods)
-            .purpose("that pod is not the ensemble's, so ask its owner to stop it"),
+            .purpose("that pod is not the ensemble's, so ask its owner to stop it")
+            .into(),
     ))
 }
 
@@ -347,10 +352,7 @@ fn no_other_pod_uses_the_claim(server: &Server<'_>) -> Broken {
 fn pod_has_its_labels(server: &Server<'_>) -> Broken {
     server.member.workload.as_ref().filter(|it| it.unlabelled)?;
     let what = "the pod of SERVERS has lost its labels, so it would keep running on its disk";
-    Some((
-        what.to_owned(),
-        server.member.trouble(server.seen)?.suggestion()?,
-    ))
+    Some((what.to_owned(), server.member.trouble(server.seen)?.fix?))
 }
 
 fn pod_has_its_stateful_set(server: &Server<'_>) -> Broken {
@@ -366,7 +368,7 @@ fn pod_has_its_stateful_set(server: &Server<'_>) -> Broken {
     let cure = if is_wanted {
         server.revert_command()
     } else {
-        command!("kubectl delete pod {}", pod.name)
+        command!("kubectl delete pod {}", pod.name).into()
     };
     Some((what.to_owned(), cure))
 }
@@ -380,7 +382,7 @@ fn policy_retains_the_claim(server: &Server<'_>) -> Broken {
     let retain = r#"{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain"}}"#;
     Some((
         what.to_owned(),
-        patch_command(&server.member.workload.as_ref()?.name, retain),
+        patch_command(&server.member.workload.as_ref()?.name, retain).into(),
     ))
 }
 
@@ -408,6 +410,7 @@ fn no_claim_is_garbage_collected(server: &Server<'_>) -> Broken {
             "kubectl patch persistentvolumeclaim {} --type=merge -p {}",
             claim,
             r#"{"metadata":{"ownerReferences":null}}"#
-        ),
+        )
+        .into(),
     ))
 }

@@ -48,6 +48,9 @@ use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::Routing;
 use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::notation::Name;
+use crate::text::Text;
+use crate::text::ToText;
+use crate::text::text;
 
 /// The maximum heap size as a percentage of memory. Above it, the kernel kills the server before
 /// Java collects garbage.
@@ -181,12 +184,9 @@ pub(crate) enum Storage {
 }
 
 /// An error from validating an intent.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum InvalidIntent {
     /// The heap does not fit into the memory limit.
-    #[error(
-        "a heap of {heap} leaves too little of {memory} of memory for the JVM itself: at most {most}Mi"
-    )]
     Heap {
         /// The requested heap size.
         heap: Quantity,
@@ -196,10 +196,8 @@ pub(crate) enum InvalidIntent {
         most: i128,
     },
     /// There is too little memory for any server.
-    #[error("{0} of memory is too little for a server: at least 128Mi")]
     Memory(Quantity),
     /// The CPU limit is below the request.
-    #[error("a CPU limit of {limit} is below the request of {request}")]
     Cpu {
         /// The CPU limit.
         limit: Quantity,
@@ -207,15 +205,31 @@ pub(crate) enum InvalidIntent {
         request: Quantity,
     },
     /// Source ranges are set without a load balancer.
-    #[error(
-        "{} needs {}",
-        Name::plural("load-balancer-source-range"),
-        Name::of("service-type").set("LoadBalancer")
-    )]
     SourceRanges,
     /// A user label would override a label or selector of the plugin.
-    #[error("the label {0} is reserved for the plugin")]
     Label(String),
+}
+
+impl ToText for InvalidIntent {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::Heap { heap, memory, most } => text!(
+                "a heap of {heap} leaves too little of {memory} of memory for the JVM itself: at most {most}Mi"
+            ),
+            Self::Memory(memory) => {
+                text!("{memory} of memory is too little for a server: at least 128Mi")
+            }
+            Self::Cpu { limit, request } => {
+                text!("a CPU limit of {limit} is below the request of {request}")
+            }
+            Self::SourceRanges => text!(
+                "{} needs {}",
+                Name::plural("load-balancer-source-range"),
+                Name::of("service-type").set("LoadBalancer")
+            ),
+            Self::Label(key) => text!("the label {key} is reserved for the plugin"),
+        }
+    }
 }
 
 /// Whether a label of this key would replace a label or a selector of the plugin.
@@ -368,7 +382,7 @@ impl Ensemble {
     ///
     /// # Errors
     /// Returns the first flag with which a server would fail to start or run out of memory.
-    pub(crate) fn check_jvm_heap(&self) -> Result<(), heap::InvalidHeapFlag> {
+    pub(crate) fn check_jvm_heap(&self) -> Result<(), Text> {
         heap::check(&self.jvm_flags, self.heap_mebibytes(), self.heap_limit())
     }
 }

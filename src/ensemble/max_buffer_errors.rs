@@ -84,6 +84,7 @@ pub(crate) fn encoded_size(text: &str) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::text::ToText as _;
 
     #[test]
     fn lengths_that_may_be_records() {
@@ -118,7 +119,7 @@ mod tests {
 
     #[test]
     fn flags_that_let_it_pass() {
-        let told = |current, length| raise_limit(current, length).to_string();
+        let told = |current, length| raise_limit(current, length).to_text();
         assert_eq!(told("", 3_000_090), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(told("", 1 << 22), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(

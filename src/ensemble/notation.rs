@@ -1,58 +1,14 @@
 //! Names settings and consents as the user writes them: as flags, as fields of an ensemble file, or
 //! as values of the chart.
 
-use std::cell::RefCell;
-use std::fmt;
-use std::fmt::Display;
-
 use serde_json::json;
 
-use crate::ensemble::ambient;
-use crate::ensemble::shell::quote;
+use crate::text::Text;
+use crate::text::ToText;
+use crate::text::shell::quote;
+use crate::text::wording::Notation;
 
-/// The form in which the running verb received its settings.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Notation {
-    #[default]
-    Flags,
-    File,
-    Chart,
-}
-
-thread_local! {
-    static CURRENT: RefCell<Notation> = RefCell::default();
-    static FORCIBLE: RefCell<Vec<String>> = RefCell::default();
-}
-
-/// Makes every message of `work` that suggests `--force` limit it to these values.
-pub(crate) fn limiting_force<F: Future>(
-    values: Vec<String>,
-    work: F,
-) -> impl Future<Output = F::Output> {
-    ambient::scoped(|it| FORCIBLE.with(|now| now.swap(it)), values, work)
-}
-
-impl Notation {
-    pub(crate) fn current() -> Self {
-        CURRENT.with_borrow(|it| *it)
-    }
-
-    pub(crate) fn is_declarative() -> bool {
-        Self::current() != Self::Flags
-    }
-
-    /// Uses this notation in the messages of `work`.
-    pub(crate) fn apply_to<F: Future>(self, work: F) -> impl Future<Output = F::Output> {
-        ambient::scoped(|it| CURRENT.with(|now| now.swap(it)), self, work)
-    }
-
-    /// Like `apply_to`, for a function.
-    pub(crate) fn during<T>(self, work: impl FnOnce() -> T) -> T {
-        ambient::during(|it| CURRENT.with(|now| now.swap(it)), self, work)
-    }
-}
-
-/// The name of a setting. It is displayed as `--cpu-limit` or as `cpuLimit`.
+/// The name of a setting. It is printed as `--cpu-limit` or as `cpuLimit`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Name {
     /// The flag without its dashes.
@@ -92,12 +48,9 @@ impl Name {
     }
 }
 
-impl Display for Name {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match Notation::current() {
-            Notation::Flags => write!(f, "--{}", self.flag),
-            Notation::File | Notation::Chart => f.write_str(&self.field()),
-        }
+impl ToText for Name {
+    fn to_text(&self) -> Text {
+        Text::flags_or_file(format!("--{}", self.flag), self.field())
     }
 }
 
@@ -112,21 +65,17 @@ pub(crate) enum Consent {
 }
 
 impl Consent {
-    pub(crate) fn list(all: &[Self]) -> String {
-        let separator = match Notation::current() {
-            Notation::Chart => " and ",
-            Notation::Flags | Notation::File => " ",
-        };
-        all.iter()
-            .map(Self::to_string)
-            .collect::<Vec<_>>()
-            .join(separator)
+    pub(crate) fn list(all: &[Self]) -> Text {
+        Text::by_notation(|notation| match notation {
+            Notation::Chart => Text::join(all, " and "),
+            Notation::Flags | Notation::File => Text::join(all, " "),
+        })
     }
 
     /// Returns the flags or the line of the chart's values that allow only these objects.
-    pub(crate) fn limited_to(self, objects: &[impl AsRef<str>]) -> String {
+    pub(crate) fn limited_to(self, objects: &[impl AsRef<str>], notation: Notation) -> String {
         let (flag, objects) = (self.flag(), objects.iter().map(AsRef::as_ref));
-        match (Notation::current(), self) {
+        match (notation, self) {
             (Notation::Chart, Self::ReplaceDisks) => format!("{}: true", camel_case(flag)),
             (Notation::Chart, _) => format!(
                 "{}: {}",
@@ -141,6 +90,15 @@ impl Consent {
         }
     }
 
+    /// Returns the words that suggest `--force` for only these changes.
+    pub(crate) fn limited_force(changes: &[String], notation: Notation) -> String {
+        let words = Self::Force.limited_to(changes, notation);
+        match notation {
+            Notation::Chart => format!("the chart value `{words}`"),
+            Notation::Flags | Notation::File => words,
+        }
+    }
+
     pub(crate) fn flag(self) -> &'static str {
         match self {
             Self::DeleteUsers => "--delete-users",
@@ -152,17 +110,17 @@ impl Consent {
     }
 }
 
-impl Display for Consent {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (flag, values) = (self.flag(), FORCIBLE.with_borrow(Vec::clone));
+impl ToText for Consent {
+    fn to_text(&self) -> Text {
+        let flag = self.flag();
+        let words = Text::by_notation(|notation| match (notation, self) {
+            (Notation::Flags | Notation::File, _) => flag.to_owned(),
+            (_, Self::Force | Self::ForceConflicts) => format!("{flag} in a manual run of `apply`"),
+            _ => format!("the chart value `{}: true`", camel_case(flag)),
+        });
         match self {
-            Self::Force if !values.is_empty() => match Notation::current() {
-                Notation::Chart => write!(f, "the chart value `{}`", self.limited_to(&values)),
-                Notation::Flags | Notation::File => f.write_str(&self.limited_to(&values)),
-            },
-            _ if Notation::current() != Notation::Chart => f.write_str(flag),
-            Self::Force | Self::ForceConflicts => write!(f, "{flag} in a manual run of `apply`"),
-            _ => write!(f, "the chart value `{}: true`", camel_case(flag)),
+            Self::Force => Text::force(words),
+            _ => words,
         }
     }
 }

@@ -76,7 +76,7 @@ pub(crate) use crate::ensemble::observed::third_party::ManagedBy;
 use crate::ensemble::observed::update_record::UpdateProgress;
 use crate::ensemble::observed::user_logins::Revisions;
 use crate::ensemble::setting_change::SettingChange;
-use crate::ensemble::suggestion::Suggestion;
+use crate::text::Text;
 
 /// The observed state of one ensemble.
 #[derive(Clone, Debug)]
@@ -328,12 +328,12 @@ impl Observed {
     }
 
     /// Says how to change settings: with a command, or in the file that manages the ensemble.
-    pub(crate) fn advice(&self, change: &SettingChange) -> String {
-        change.advice(&self.name, &self.namespace, self.applied_record().is_some())
+    pub(crate) fn advice(&self, change: &SettingChange) -> Text {
+        change.advice(&self.name, self.applied_record().is_some())
     }
 
     /// Like `advice`, for an emergency, in which there is always a command.
-    pub(crate) fn cure(&self, change: &SettingChange) -> Suggestion {
+    pub(crate) fn cure(&self, change: &SettingChange) -> Text {
         change.cure(&self.name)
     }
 

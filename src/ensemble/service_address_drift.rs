@@ -10,6 +10,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::membership::ServerLine;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
 
 /// Returns the servers whose entry differs from their Service's address, or differs between member
 /// lists of the same version.
@@ -51,15 +52,13 @@ pub(crate) fn drifted_sole_voter(seen: &Observed) -> Option<ServerId> {
 /// Returns the command that updates the addresses in the member list. A sole voter picks them up on
 /// startup. Where `restart` would refuse, only the container is restarted: the data would be lost
 /// with the pod, or observers would be out of sync in the meantime.
-pub(crate) fn address_repair_command(seen: &Observed) -> String {
-    let (name, namespace) = (&seen.name, &seen.namespace);
+pub(crate) fn address_repair_command(seen: &Observed) -> Text {
+    let name = &seen.name;
     let is_ephemeral = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
     match drifted_sole_voter(seen).and_then(|id| seen.members.get(&id)?.pod.as_ref()) {
-        Some(pod) if is_ephemeral || 1 < seen.members.len() => {
-            pod.kill_container_command(namespace)
-        }
-        Some(_) => command!("kubectl zk restart {}", name).in_namespace(namespace),
-        None => command!("kubectl zk repair {} --addresses", name).in_namespace(namespace),
+        Some(pod) if is_ephemeral || 1 < seen.members.len() => pod.kill_container_command(),
+        Some(_) => command!("kubectl zk restart {}", name).into(),
+        None => command!("kubectl zk repair {} --addresses", name).into(),
     }
 }
 

@@ -1,7 +1,6 @@
 //! A suggested change of settings. It is shown as a command, or as an edit where a file manages the
 //! ensemble, because the next `apply` would revert the command.
 
-use std::fmt;
 use std::fmt::Display;
 
 use serde_json::Value;
@@ -9,13 +8,16 @@ use serde_json::Value;
 use crate::ensemble::intent::name::EnsembleName;
 use crate::ensemble::notation::Consent;
 use crate::ensemble::notation::Name;
-use crate::ensemble::notation::Notation;
-use crate::ensemble::shell::is_plain;
-use crate::ensemble::shell::quote;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
+use crate::text::ToText;
+use crate::text::shell::is_plain;
+use crate::text::shell::quote;
+use crate::text::text;
+use crate::text::wording::Notation;
 
-/// Displayed on its own, it has only its settings: `--memory 2Gi` or `memory: 2Gi`.
+/// Printed on its own, it has only its settings: `--memory 2Gi` or `memory: 2Gi`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[must_use]
 pub(crate) struct SettingChange {
@@ -95,51 +97,51 @@ impl SettingChange {
     }
 
     /// Says how to make the change. `is_declared` tells whether a file manages the ensemble.
-    pub(crate) fn advice(&self, name: &EnsembleName, namespace: &str, is_declared: bool) -> String {
-        match self.file_edit(is_declared) {
-            Some(edit) if !self.is_urgent => edit,
-            _ => self.cure(name).in_namespace(namespace),
+    pub(crate) fn advice(&self, name: &EnsembleName, is_declared: bool) -> Text {
+        if self.is_urgent || self.is_empty() {
+            self.cure(name)
+        } else if is_declared {
+            self.file_edit()
+        } else {
+            Text::flags_or_file(self.command(name), self.file_edit())
         }
     }
 
     /// Returns the command for an emergency. It warns by itself if a file needs the change too, so
     /// only `apply` puts the edit before it.
-    pub(crate) fn cure(&self, name: &EnsembleName) -> Suggestion {
-        match self.file_edit(false) {
-            Some(edit) => self
-                .command(name)
-                .purpose(edit + "; to make the change at once"),
-            None => self.command(name),
+    pub(crate) fn cure(&self, name: &EnsembleName) -> Text {
+        let command = self.command(name);
+        if self.is_empty() {
+            return command.into();
         }
+        let both = text!(
+            "{}; to make the change at once: {}",
+            self.file_edit(),
+            command
+        );
+        Text::flags_or_file(command, both)
     }
 
-    fn file_edit(&self, is_declared: bool) -> Option<String> {
-        let place = match Notation::current() {
-            _ if self.is_empty() => return None,
-            Notation::Flags if !is_declared => return None,
+    fn file_edit(&self) -> Text {
+        let place = Text::by_notation(|notation| match notation {
             Notation::Flags => "the ensemble's file or chart values",
             Notation::File => "the ensemble's file",
             Notation::Chart => "the chart's values",
-        };
+        });
         let edits = self.fields().map(|(field, value)| match value {
             Some(value) => format!("set spec.{field} to {value}"),
             None => format!("remove spec.{field}"),
         });
-        let mut text = format!("{} in {place}", edits.collect::<Vec<_>>().join(" and "));
-        text.extend(
-            self.consents
-                .iter()
-                .map(|it| format!(", and apply it with {it}")),
-        );
-        Some(text)
+        let mut text = text!("{} in {}", Text::join(edits, " and "), place);
+        for consent in &self.consents {
+            text += text!(", and apply it with {}", consent);
+        }
+        text
     }
 
     /// Completes the advice to leave a flag out, which `update` takes to mean "keep the value".
-    pub(crate) fn for_update(&self) -> String {
-        match Notation::current() {
-            Notation::Flags => format!("; with update, add {self}"),
-            Notation::File | Notation::Chart => String::new(),
-        }
+    pub(crate) fn for_update(&self) -> Text {
+        Text::flags_or_file(text!("; with update, add {}", self), "")
     }
 
     pub(crate) fn command(&self, name: &EnsembleName) -> Suggestion {
@@ -204,21 +206,20 @@ impl FromIterator<Self> for SettingChange {
     }
 }
 
-impl Display for SettingChange {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if !Notation::is_declarative() {
-            return f.write_str(&self.flags().collect::<Vec<_>>().join(" "));
-        }
+impl ToText for SettingChange {
+    fn to_text(&self) -> Text {
         let line = |(field, value): (String, Option<String>)| {
             format!("{field}: {}", value.as_deref().unwrap_or("null"))
         };
-        f.write_str(&self.fields().map(line).collect::<Vec<_>>().join(", "))
+        let fields = Text::join(self.fields().map(line), ", ");
+        Text::flags_or_file(Text::join(self.flags(), " "), fields)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::text::wording::Wording;
 
     #[test]
     fn a_change_is_a_command_or_an_edit_and_an_urgent_one_is_both() {
@@ -227,7 +228,13 @@ mod tests {
             .and(Name::plural("label").unset())
             .with(Consent::ReplaceDisks);
         let advice = |change: &SettingChange, notation: Notation, is_declared| {
-            notation.during(|| change.advice(&"zk".parse().unwrap(), "demo", is_declared))
+            let wording = Wording {
+                notation,
+                ..Wording::default()
+            };
+            change
+                .advice(&"zk".parse().unwrap(), is_declared)
+                .render(&wording.in_namespace("demo"))
         };
         let command = "kubectl zk update zk --config 'a.b=*' --unset label --replace-disks -n demo";
         let edit = r#"set spec.config[a.b] to "*" and remove spec.labels in the"#;

@@ -1,12 +1,12 @@
-//! The commands that messages suggest. A suggestion quotes its arguments, and becomes text only
-//! together with the connection flags that the user gave. Without those, a pasted command would act
-//! on the current context.
+//! The commands that messages suggest. A suggestion quotes its arguments, and gets the namespace and
+//! the user's connection flags when it is printed.
 
-use std::cell::RefCell;
 use std::fmt::Display;
 
-use crate::ensemble::ambient;
-use crate::ensemble::shell::quote;
+use crate::text::Text;
+use crate::text::ToText;
+use crate::text::shell::quote;
+use crate::text::wording::Scope;
 
 /// Builds a [`Suggestion`] like `format!`, and quotes each argument for the shell. A placeholder
 /// such as `{name}`, which would not be quoted, does not compile.
@@ -14,48 +14,18 @@ macro_rules! command {
     ($template:literal $(, $argument:expr)* $(,)?) => {
         $crate::ensemble::suggestion::Suggestion::quoted(format!(
             concat!($template)
-            $(, $crate::ensemble::shell::quote(&format!("{}", $argument)))*
+            $(, $crate::text::shell::quote(&format!("{}", $argument)))*
         ))
     };
 }
 pub(crate) use command;
 
-/// A command line that does not yet say which cluster it is for.
+/// A command line. Unless another scope is chosen, it acts on the ensemble's namespace.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[must_use]
 pub(crate) struct Suggestion {
-    purpose: Option<String>,
+    purpose: Option<Text>,
     line: String,
-}
-
-/// A flag of kubectl without its dashes, and its value if it takes one.
-pub(crate) type Flag = (&'static str, Option<String>);
-
-/// The connection flags that the user gave, without the namespace and without credentials.
-#[derive(Default)]
-pub(crate) struct ConnectionFlags {
-    pub(crate) cluster: Vec<Flag>,
-    pub(crate) user: Vec<Flag>,
-}
-
-thread_local! {
-    static CONNECTION: RefCell<ConnectionFlags> = RefCell::default();
-}
-
-impl ConnectionFlags {
-    /// Gives these flags to the commands that `work` suggests.
-    pub(crate) fn apply_to<F: Future>(self, work: F) -> impl Future<Output = F::Output> {
-        ambient::scoped(|it| CONNECTION.with(|now| now.swap(it)), self, work)
-    }
-
-    /// Like `apply_to`, for a function.
-    pub(crate) fn during<T>(self, work: impl FnOnce() -> T) -> T {
-        ambient::during(|it| CONNECTION.with(|now| now.swap(it)), self, work)
-    }
-
-    fn all() -> Vec<Flag> {
-        CONNECTION.with_borrow(|given| [&given.cluster[..], &given.user].concat())
-    }
 }
 
 /// Returns the command that scales an ensemble to this size.
@@ -84,7 +54,7 @@ impl Suggestion {
     }
 
     /// Sets the text that precedes the command and its colon, such as "to see why".
-    pub(crate) fn purpose(mut self, text: impl Into<String>) -> Self {
+    pub(crate) fn purpose(mut self, text: impl Into<Text>) -> Self {
         self.purpose = Some(text.into());
         self
     }
@@ -106,91 +76,103 @@ impl Suggestion {
         values.into_iter().fold(self, append)
     }
 
-    /// Renders a command of kubectl, the plugin or Flux.
-    pub(crate) fn in_namespace(&self, namespace: &str) -> String {
-        self.clone().args(["-n", namespace]).in_cluster()
+    /// Scopes a command to another namespace than the ensemble's.
+    pub(crate) fn in_namespace(self, namespace: &str) -> Text {
+        self.args(["-n", namespace]).in_cluster()
     }
 
-    /// Renders a command that takes no namespace.
-    pub(crate) fn in_cluster(&self) -> String {
-        self.render(ConnectionFlags::all())
+    /// Scopes a command that takes no namespace.
+    pub(crate) fn in_cluster(&self) -> Text {
+        self.scoped(Scope::Cluster)
     }
 
-    /// Renders a command that the user lacks the rights to run.
-    pub(crate) fn as_administrator(&self) -> String {
-        self.render(CONNECTION.with_borrow(|given| given.cluster.clone()))
+    /// Scopes a command that the user lacks the rights to run.
+    pub(crate) fn as_administrator(&self) -> Text {
+        self.scoped(Scope::Administrator)
     }
 
-    /// Renders a command that reads the kubeconfig, in which the chosen context may be missing.
-    pub(crate) fn in_kubeconfig(&self) -> String {
-        let mut flags = ConnectionFlags::all();
-        flags.retain(|(name, _)| *name == "kubeconfig");
-        self.render(flags)
+    /// Scopes a command that reads the kubeconfig, in which the chosen context may be missing.
+    pub(crate) fn in_kubeconfig(&self) -> Text {
+        self.scoped(Scope::Kubeconfig)
     }
 
-    /// Renders a command that reaches no cluster, or that is kept as text.
+    pub(crate) fn for_helm(self, namespace: &str) -> Text {
+        self.args(["-n", namespace]).scoped(Scope::Helm)
+    }
+
+    /// Returns the line of a command that reaches no cluster, or that is stored.
     pub(crate) fn unscoped(&self) -> String {
-        self.render(Vec::new())
+        self.line.clone()
     }
 
-    /// Renders a command of Helm. A flag without an equivalent keeps its name, so that Helm rejects
-    /// the command instead of running it on another cluster.
-    pub(crate) fn for_helm(self, namespace: &str) -> String {
-        let mut flags = ConnectionFlags::all();
-        for (name, _) in &mut flags {
-            *name = match *name {
-                "context" => "kube-context",
-                "server" => "kube-apiserver",
-                "certificate-authority" => "kube-ca-file",
-                "tls-server-name" => "kube-tls-server-name",
-                "insecure-skip-tls-verify" => "kube-insecure-skip-tls-verify",
-                "token" => "kube-token",
-                "as" => "kube-as-user",
-                "as-group" => "kube-as-group",
-                other => other,
-            };
-        }
-        self.args(["-n", namespace]).render(flags)
+    fn scoped(&self, scope: Scope) -> Text {
+        let command = Text::command(&self.line, scope);
+        Text::join(self.purpose.clone().into_iter().chain([command]), ": ")
     }
+}
 
-    fn render(&self, flags: Vec<Flag>) -> String {
-        let append =
-            |command: Self, (name, value): Flag| command.args([format!("--{name}")]).args(value);
-        let Self { purpose, line } = flags.into_iter().fold(self.clone(), append);
-        match purpose {
-            Some(purpose) => format!("{purpose}: {line}"),
-            None => line,
-        }
+impl ToText for Suggestion {
+    fn to_text(&self) -> Text {
+        self.scoped(Scope::Namespace)
+    }
+}
+
+impl From<Suggestion> for Text {
+    fn from(command: Suggestion) -> Self {
+        command.to_text()
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use futures::FutureExt as _;
-    use futures::future::lazy;
-
     use super::*;
+    use crate::text::wording::ConnectionFlags;
+    use crate::text::wording::Wording;
 
     #[test]
-    fn helm_has_its_own_names_and_the_flags_end_with_the_work() {
-        let given = ConnectionFlags {
-            cluster: vec![("context", Some("a b".into()))],
-            user: vec![("as", Some("jane".into()))],
+    fn each_scope_gets_its_own_flags() {
+        let wording = Wording {
+            namespace: Some("demo".into()),
+            connection: ConnectionFlags {
+                cluster: vec![
+                    ("kubeconfig", Some("k".into())),
+                    ("context", Some("a b".into())),
+                ],
+                user: vec![("as", Some("jane".into()))],
+            },
+            ..Wording::default()
         };
-        let status = || command!("helm status zk").for_helm("demo");
-        assert_eq!(
-            given.apply_to(lazy(|_| status())).now_or_never().unwrap(),
-            "helm status zk -n demo --kube-context 'a b' --kube-as-user jane"
-        );
-        assert_eq!(status(), "helm status zk -n demo");
+        let run = || command!("run");
+        for (text, flags) in [
+            (
+                run().into(),
+                "-n demo --kubeconfig k --context 'a b' --as jane",
+            ),
+            (
+                run().in_namespace("x"),
+                "-n x --kubeconfig k --context 'a b' --as jane",
+            ),
+            (
+                run().in_cluster(),
+                "--kubeconfig k --context 'a b' --as jane",
+            ),
+            (run().as_administrator(), "--kubeconfig k --context 'a b'"),
+            (run().in_kubeconfig(), "--kubeconfig k"),
+            (
+                run().for_helm("x"),
+                "-n x --kubeconfig k --kube-context 'a b' --kube-as-user jane",
+            ),
+        ] {
+            assert_eq!(text.render(&wording), format!("run {flags}"));
+        }
     }
 
     #[test]
     fn every_argument_is_quoted() {
         let list = command!("kubectl zk znode ls zk {}", "/$(a)").flag("--login", ["a;b"]);
         assert_eq!(
-            list.purpose("to see it").in_namespace("demo"),
-            "to see it: kubectl zk znode ls zk '/$(a)' --login 'a;b' -n demo"
+            list.purpose("to see it").to_text().shown(),
+            "to see it: kubectl zk znode ls zk '/$(a)' --login 'a;b' -n default"
         );
     }
 }

@@ -7,7 +7,6 @@ use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::security_settings::JAAS_FLAG;
 use crate::ensemble::intent::setting;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::settings;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::settings::access::NETWORK_POLICY;
@@ -36,6 +35,8 @@ use crate::flags::security::check_security;
 use crate::flags::update::Unset;
 use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::check_image;
+use crate::text::ToText;
+use crate::text::text;
 
 impl UpdateFlags {
     /// Returns the other flags if one is `--disruption-budget=false`.
@@ -110,7 +111,7 @@ impl UpdateFlags {
         }
         desired.inherit_init_limit(&before);
         // A file is compared with the stored settings later.
-        if !Notation::is_declarative() {
+        if !self.is_from_file {
             ineffective_settings::check(&before, &desired).map_err(usage_error)?;
         }
         Ok(desired)
@@ -173,18 +174,21 @@ impl UpdateFlags {
 }
 
 fn unrestricted_clients() -> Error {
-    let text = format!(
-        "{} would remove the restriction of {ALLOW_FROM}",
-        NETWORK_POLICY.set(false)
+    let text = text!(
+        "{} would remove the restriction of {}",
+        NETWORK_POLICY.set(false),
+        ALLOW_FROM
     );
-    Error::new(Kind::Usage, text).hint(format!(
-        "to admit every client, leave out {ALLOW_FROM}{}",
+    Error::new(Kind::Usage, text).hint(text!(
+        "to admit every client, leave out {}{}",
+        ALLOW_FROM,
         ALLOW_FROM.unset().for_update()
     ))
 }
 
-fn usage_error(error: impl std::fmt::Display) -> Error {
-    Error::new(Kind::Usage, error.to_string())
+#[expect(clippy::needless_pass_by_value, reason = "`map_err` passes a value")]
+fn usage_error(error: impl ToText) -> Error {
+    Error::new(Kind::Usage, &error)
 }
 
 /// Resets the `unset` flags and then applies `change`. Rejects a smaller disk unless it may be

@@ -9,6 +9,9 @@ use crate::ensemble::java_properties;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument;
+use crate::text::Text;
+use crate::text::ToText as _;
+use crate::text::text;
 
 /// After this many problems, the file is probably not a `zoo.cfg`, and the rest is not checked.
 const MAX_PROBLEMS: usize = 30;
@@ -40,7 +43,7 @@ fn parse_settings(text: &str) -> Result<BTreeMap<String, String>, Vec<String>> {
                 }
                 format!("{key} is {value:?}, and {before:?} in line {first}")
             }
-            Err(problem) => problem,
+            Err(problem) => problem.unscoped(),
         };
         if let Some((end, _)) = problem.char_indices().nth(MAX_MESSAGE) {
             problem.replace_range(end.., "...");
@@ -60,22 +63,22 @@ fn parse_settings(text: &str) -> Result<BTreeMap<String, String>, Vec<String>> {
     }
 }
 
-fn parse_line(line: &str) -> Result<(String, String), String> {
+fn parse_line(line: &str) -> Result<(String, String), Text> {
     let (key, value) = java_properties::entry(line)?;
     // ZooKeeper trims both.
     let (key, value) = (key.trim(), value.as_deref().map(str::trim));
     setting::check_characters(key, value.unwrap_or_default())?;
     let Some(value) = value else {
-        return Err(format!(
+        return Err(text!(
             r"{key:?} has no value; write KEY=VALUE, or end the line before it with \ to continue that line"
         ));
     };
     if let Some(c) = value.chars().find(|c| c.is_control() && *c != '\t') {
-        return Err(format!(
+        return Err(text!(
             r"the value of {key} contains the control character {c:?}; remove it, or write \\ if you meant a backslash"
         ));
     }
-    setting::parse([format!("{key}={value}").as_str()]).map_err(|error| error.to_string())?;
+    setting::parse([format!("{key}={value}").as_str()]).map_err(|error| error.to_text())?;
     Ok((key.to_owned(), value.to_owned()))
 }
 
@@ -117,7 +120,7 @@ mod tests {
             "tickTime=2000\ndataDir=/x\nserver.1=a:1:2\n\ntickTime=500\nmaxClientCnxns=abc\n";
         let wrong = parse_settings(text).unwrap_err();
         let error = invalid_lines_error("zoo.cfg", &wrong);
-        assert_eq!(error.to_string(), "4 lines of zoo.cfg cannot be used");
+        assert_eq!(error.message, "4 lines of zoo.cfg cannot be used");
         assert_eq!(
             error.hints,
             [
@@ -129,7 +132,7 @@ mod tests {
         );
         let one = invalid_lines_error("zoo.cfg", &parse_settings("\nx").unwrap_err());
         assert_eq!(
-            one.to_string(),
+            one.message,
             "zoo.cfg, line 2: \"x\" has no value; write KEY=VALUE, or end the line before it with \\ to continue that line"
         );
     }

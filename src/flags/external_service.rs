@@ -9,6 +9,8 @@ use crate::ensemble::settings::access::NETWORK_POLICY;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::update::UpdateFlags;
+use crate::text::ToText as _;
+use crate::text::text;
 
 /// What the flags say about external clients, beyond the settings that result from them.
 #[derive(Clone, Copy)]
@@ -55,20 +57,21 @@ impl Stated {
 
 fn unnamed_sources(kind: ServiceType) -> Error {
     let setting = match kind {
-        ServiceType::LoadBalancer => format!("{LOAD_BALANCER_SOURCE_RANGES} or {ALLOW_FROM}"),
-        _ => ALLOW_FROM.to_string(),
+        ServiceType::LoadBalancer => text!("{} or {}", LOAD_BALANCER_SOURCE_RANGES, ALLOW_FROM),
+        _ => ALLOW_FROM.to_text(),
     };
     let text = format!(
         "a {kind:?} Service can be reached from outside the cluster, and no \
          clients are named"
     );
     Error::new(Kind::Usage, text)
-        .hint(format!("name their address ranges with {setting}"))
-        .hint(format!(
-            "{ALLOW_FROM} replaces the default, so it must also name the namespaces \
-             of the other clients"
+        .hint(text!("name their address ranges with {}", setting))
+        .hint(text!(
+            "{} replaces the default, so it must also name the namespaces \
+             of the other clients",
+            ALLOW_FROM
         ))
-        .hint(format!(
+        .hint(text!(
             "or admit everyone with {}",
             NETWORK_POLICY.set("open")
         ))

@@ -18,6 +18,9 @@ use crate::error::Kind;
 use crate::flags::file_argument;
 use crate::manifest::pod_overrides;
 use crate::manifest::yaml_input;
+use crate::text::Text;
+use crate::text::ToText as _;
+use crate::text::text;
 
 /// The fields whose values are maps of quantities.
 const QUANTITIES: [&str; 2] = ["limits", "requests"];
@@ -52,30 +55,34 @@ const MAX_PROBLEMS: usize = 100;
 /// Fails if the file cannot be read, is not YAML or JSON, or has a field that cannot be set.
 pub(super) fn read(path: &Path) -> Result<PodTemplate, Error> {
     let text = file_argument::read_text(path)?;
-    let document = yaml_input::documents(&text).and_then(single_document);
+    let document = yaml_input::documents(&text)
+        .map_err(Text::from)
+        .and_then(single_document);
     document
         .map_err(unusable)
         .and_then(parse)
         .map_err(|error| Error {
-            message: format!("{}: {}", file_argument::display_name(path), error.message),
+            message: text!("{}: {}", file_argument::display_name(path), error.message),
             ..error
         })
 }
 
-fn unusable(why: String) -> Error {
+fn unusable(why: impl Into<Text>) -> Error {
+    let why = why.into();
     Error::new(Kind::Usage, why)
 }
 
 /// Validates a pod template, or the one in a Pod or workload.
 pub(crate) fn parse(mut document: Value) -> Result<PodTemplate, Error> {
     normalize(&mut document);
-    let (template, mut wrong) = match embedded_template(&document).map_err(unusable)? {
+    let (template, wrong) = match embedded_template(&document).map_err(unusable)? {
         Some(template) => {
             let wrong = misnamed_servers(&template);
             (template, wrong)
         }
         None => (document, Vec::new()),
     };
+    let mut wrong: Vec<Text> = wrong.into_iter().map(Text::from).collect();
     wrong.extend(problems(&template));
     match wrong.len() {
         0 => {}
@@ -87,25 +94,25 @@ pub(crate) fn parse(mut document: Value) -> Result<PodTemplate, Error> {
             return Err(wrong.iter().take(MAX_PROBLEMS).fold(error, Error::hint));
         }
     }
-    let template = PodTemplate::new(template).map_err(|why| unusable(why.to_string()))?;
+    let template = PodTemplate::new(template).map_err(|why| unusable(&why))?;
     pod_overrides::check(&template).map_err(unusable)?;
     Ok(template)
 }
 
-fn single_document(mut documents: Vec<Value>) -> Result<Value, String> {
+fn single_document(mut documents: Vec<Value>) -> Result<Value, Text> {
     match documents.len() {
         0 => Err(command!("kubectl zk update NAME --unset pod-template")
             .purpose("it is empty; to remove a pod template")
             .in_cluster()),
         1 => Ok(documents.remove(0)),
-        count => Err(format!(
+        count => Err(text!(
             "it has {count} objects; keep only the one with the pod template, and create any others with kubectl apply"
         )),
     }
 }
 
 /// Takes the template out of a Pod, a workload, or a patch for a workload. Returns nothing if the document is none of these.
-fn embedded_template(document: &Value) -> Result<Option<Value>, String> {
+fn embedded_template(document: &Value) -> Result<Option<Value>, Text> {
     let nested = document
         .pointer("/spec/template")
         .or(document.get("template"));
@@ -123,7 +130,7 @@ fn embedded_template(document: &Value) -> Result<Option<Value>, String> {
             template
         }
         (Some(kind), None) => {
-            return Err(format!(
+            return Err(text!(
                 "a {kind} has no spec.template; use a Pod, a StatefulSet, or only the metadata and spec of a pod"
             ));
         }
@@ -182,7 +189,7 @@ fn misnamed_servers(template: &Value) -> Vec<String> {
 }
 
 /// Describes everything that must be removed from the template or changed.
-fn problems(template: &Value) -> Vec<String> {
+fn problems(template: &Value) -> Vec<Text> {
     let describe = |problem: InvalidTemplate| match &problem {
         InvalidTemplate::Fixed(path, _)
             if path
@@ -190,15 +197,15 @@ fn problems(template: &Value) -> Vec<String> {
                 .next()
                 .is_some_and(|top| template.get(top).is_none()) =>
         {
-            format!("container {SERVER}: {problem}")
+            text!("container {SERVER}: {}", problem)
         }
-        _ => problem.to_string(),
+        _ => problem.to_text(),
     };
     let labels = template["metadata"]["labels"].as_object();
     let labels = labels.into_iter().flat_map(serde_json::Map::keys);
     let reserved = labels
         .filter(|key| is_reserved_label(key))
-        .map(|key| InvalidIntent::Label(key.clone()).to_string());
+        .map(|key| InvalidIntent::Label(key.clone()).to_text());
     reserved
         .chain(pod_template::problems(template).into_iter().map(describe))
         .collect()

@@ -8,7 +8,6 @@ use crate::ensemble::intent::security_settings::JAAS_FLAG;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::intent::security_settings::SASL_PROVIDER;
 use crate::ensemble::intent::setting::keys::PORT_KEYS;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::security::SUPERUSER;
 use crate::ensemble::security::TLS_CLIENT_PORT;
 use crate::ensemble::settings::access::REQUIRE_AUTH;
@@ -20,6 +19,8 @@ use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::Text;
+use crate::text::text;
 
 /// Adds the protections that every new ensemble has. Fails if `--config` contradicts them.
 pub(crate) fn protect(ensemble: Ensemble) -> Result<Ensemble, Error> {
@@ -30,29 +31,32 @@ pub(crate) fn protect(ensemble: Ensemble) -> Result<Ensemble, Error> {
 /// Checks the security settings against each other and against `--config` and `--jvm-flags`.
 pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     let security = &desired.security;
-    let fail = |text: &str, hint: &str| Err(Error::new(Kind::Usage, text).hint(hint));
+    let fail = |text: Text, hint: Text| Err(Error::new(Kind::Usage, text).hint(hint));
     let (has_tls, has_own_jaas) = (security.tls.is_on(), desired.jvm_flags.contains(JAAS_FLAG));
     match (&security.tls_secret, security.tls_names.is_empty()) {
         (Some(_), _) | (_, false) if !has_tls => {
             return fail(
-                &format!("{TLS_SECRET} and {TLS_NAMES} need TLS"),
-                &format!("add {}", TLS.enable("both")),
+                text!("{} and {} need TLS", TLS_SECRET, TLS_NAMES),
+                text!("add {}", TLS.enable("both")),
             );
         }
         (Some(_), false) => {
             return fail(
-                &format!("{TLS_NAMES} cannot add a name to the certificate of {TLS_SECRET}"),
-                if Notation::is_declarative() {
-                    "leave out one of them"
-                } else {
-                    "leave out one of them; with update, add --unset tls-name or --unset tls-secret"
-                },
+                text!(
+                    "{} cannot add a name to the certificate of {}",
+                    TLS_NAMES,
+                    TLS_SECRET
+                ),
+                Text::flags_or_file(
+                    "leave out one of them; with update, add --unset tls-name or --unset tls-secret",
+                    "leave out one of them",
+                ),
             );
         }
         (Some(name), _) if TrustDomain::all_secrets(&desired.name).any(|it| it == *name) => {
             return fail(
-                &format!("the plugin keeps a certificate of its own in Secret {name}"),
-                &format!("give the Secret of {TLS_SECRET} another name"),
+                text!("the plugin keeps a certificate of its own in Secret {name}"),
+                text!("give the Secret of {} another name", TLS_SECRET),
             );
         }
         _ => {}
@@ -60,8 +64,15 @@ pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     check_required_login(desired)?;
     if security.has_sasl() && has_own_jaas {
         return fail(
-            &format!("{SASL} would replace the JAAS file that {JAAS_FLAG} names"),
-            &format!("leave out {SASL} to keep your file, or remove that flag from {JVM_FLAGS}"),
+            text!(
+                "{} would replace the JAAS file that {JAAS_FLAG} names",
+                SASL
+            ),
+            text!(
+                "leave out {} to keep your file, or remove that flag from {}",
+                SASL,
+                JVM_FLAGS
+            ),
         );
     }
     let is_overridden = |(key, value): &(String, String)| {
@@ -72,11 +83,11 @@ pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     };
     if let Some((key, value)) = security.fixed_keys().into_iter().find(is_overridden) {
         return fail(
-            &format!(
-                "the servers' TLS and logins need {key}={value}, but it is set to another value"
-            ),
-            &format!(
-                "remove it from {CONFIG} and {JVM_FLAGS}{}",
+            text!("the servers' TLS and logins need {key}={value}, but it is set to another value"),
+            text!(
+                "remove it from {} and {}{}",
+                CONFIG,
+                JVM_FLAGS,
                 CONFIG.remove_entry(&key).for_update()
             ),
         );
@@ -88,8 +99,8 @@ pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
     };
     match PORT_KEYS.iter().find(|it| takes_tls_port(it)) {
         Some(key) => fail(
-            &format!("{TLS} needs port {TLS_CLIENT_PORT}, which {key} uses"),
-            &format!("choose another port with {}", CONFIG.set_entry(key, "PORT")),
+            text!("{} needs port {TLS_CLIENT_PORT}, which {key} uses", TLS),
+            text!("choose another port with {}", CONFIG.set_entry(key, "PORT")),
         ),
         None => Ok(()),
     }
@@ -97,23 +108,23 @@ pub(crate) fn check_security(desired: &Ensemble) -> Result<(), Error> {
 
 fn check_required_login(desired: &Ensemble) -> Result<(), Error> {
     let security = &desired.security;
-    let fail = |text: &str, hint: &str| Err(Error::new(Kind::Usage, text).hint(hint));
+    let fail = |text: Text, hint: Text| Err(Error::new(Kind::Usage, text).hint(hint));
     let (has_tls, has_own_jaas) = (security.tls.is_on(), desired.jvm_flags.contains(JAAS_FLAG));
     match security.require_auth {
         Some(AuthScheme::X509) if !has_tls => fail(
-            &format!("{} needs TLS", REQUIRE_AUTH.set("x509")),
-            &format!(
+            text!("{} needs TLS", REQUIRE_AUTH.set("x509")),
+            text!(
                 "use {}, or {}",
                 TLS.enable("both"),
                 REQUIRE_AUTH.set("none")
             ),
         ),
         Some(AuthScheme::Sasl) if security.requires_own_sasl() && has_own_jaas && !has_tls => fail(
-            &format!(
+            text!(
                 "with your own JAAS file, {} needs TLS, because the plugin then logs in with a certificate",
                 REQUIRE_AUTH.set("sasl")
             ),
-            &format!(
+            text!(
                 "add {}, which also serves plaintext clients",
                 TLS.enable("both")
             ),
@@ -123,19 +134,19 @@ fn check_required_login(desired: &Ensemble) -> Result<(), Error> {
             if security.requires_own_sasl() && has_own_jaas && !has_sasl_provider(desired) =>
         {
             fail(
-                &format!(
+                text!(
                     "with your own JAAS file, {} needs ZooKeeper's SASL provider",
                     REQUIRE_AUTH.set("sasl")
                 ),
-                &format!(
+                text!(
                     "add {}",
                     CONFIG.set_entry("authProvider.sasl", SASL_PROVIDER)
                 ),
             )
         }
         Some(AuthScheme::Sasl) if !security.has_sasl() && !has_own_jaas => fail(
-            &format!("{} needs SASL", REQUIRE_AUTH.set("sasl")),
-            &format!(
+            text!("{} needs SASL", REQUIRE_AUTH.set("sasl")),
+            text!(
                 "use {}, or {}",
                 SASL.enable("true"),
                 REQUIRE_AUTH.set("none")

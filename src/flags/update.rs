@@ -34,6 +34,7 @@ pub(crate) struct UpdateFlags {
     values: BTreeMap<Name, Vec<String>>,
     pub(crate) config_file: Option<PathBuf>,
     pub(crate) pod_template: Option<PathBuf>,
+    pub(crate) is_from_file: bool,
 }
 
 impl UpdateFlags {
@@ -75,6 +76,7 @@ impl UpdateFlags {
     pub(super) fn read(matches: &ArgMatches, creates: bool) -> Self {
         let mut flags = Self {
             values: BTreeMap::new(),
+            is_from_file: false,
             config_file: matches.get_one(CONFIG_FILE).cloned(),
             pod_template: matches.get_one(POD_TEMPLATE.flag).cloned(),
         };
@@ -132,9 +134,12 @@ fn argument(setting: &'static Setting) -> Arg {
     };
     match parser.choices() {
         _ if *name == POD_TEMPLATE => argument.value_parser(value_parser!(PathBuf)),
-        none if none.is_empty() => {
-            argument.value_parser(|text: &str| parser.check(text).map(|()| text.to_owned()))
-        }
+        none if none.is_empty() => argument.value_parser(|text: &str| {
+            parser
+                .check(text)
+                .map(|()| text.to_owned())
+                .map_err(|why| why.unscoped())
+        }),
         choices => argument.value_parser(PossibleValuesParser::new(
             choices.into_iter().map(described),
         )),

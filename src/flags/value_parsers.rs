@@ -16,6 +16,7 @@ use crate::ensemble::settings::servers::DEFAULT_IMAGE;
 use crate::ensemble::settings::servers::IMAGE;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 
 /// Parses `zk`, or `ensemble/zk` as printed by `-o name`.
 pub(crate) fn ensemble(text: &str) -> Result<EnsembleName, InvalidName> {
@@ -73,7 +74,7 @@ pub(crate) fn check_image(image: &str) -> Result<(), Error> {
     if !image::is_valid(image) {
         return Err(
             Error::new(Kind::Usage, format!("{image:?} is not a valid image name"))
-                .hint(format!("for example {}", IMAGE.set(DEFAULT_IMAGE))),
+                .hint(text!("for example {}", IMAGE.set(DEFAULT_IMAGE))),
         );
     }
     Ok(())
@@ -97,7 +98,7 @@ pub(crate) fn check_release(image: &str) -> Result<(), Error> {
     let text = format!(
         "ZooKeeper {old} is too old: its release line gets no more fixes, and has known defects that lose data and were fixed later"
     );
-    Err(Error::new(Kind::Refused, text).hint(format!("for example {}", IMAGE.set(DEFAULT_IMAGE))))
+    Err(Error::new(Kind::Refused, text).hint(text!("for example {}", IMAGE.set(DEFAULT_IMAGE))))
 }
 
 pub(crate) fn dns_name(text: &str) -> Result<String, String> {

@@ -9,6 +9,7 @@ use crate::health::checks::init_limit;
 use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::running;
+use crate::text::Text;
 
 /// The `syncLimit` of ZooKeeper's sample configuration.
 const USUAL_SYNC_LIMIT: u64 = 5;
@@ -35,7 +36,7 @@ fn timing(seen: &Observed, id: ServerId) -> (u64, u64) {
     })
 }
 
-fn raise_sync_limit(seen: &Observed, ticks: u64) -> Option<String> {
+fn raise_sync_limit(seen: &Observed, ticks: u64) -> Option<Text> {
     let flag = CONFIG
         .set_entry("syncLimit", ticks.max(USUAL_SYNC_LIMIT))
         .urgent();

@@ -6,6 +6,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
 
 /// The severity of a finding, from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema)]
@@ -40,24 +41,15 @@ pub struct Finding {
     /// The affected servers.
     pub(crate) servers: Vec<ServerId>,
     /// A one-sentence description, without a final period.
-    pub(crate) what: String,
+    pub(crate) what: Text,
     /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
-    pub(crate) fix: Option<String>,
+    pub(crate) fix: Option<Text>,
 }
 
 /// Returns the command that recreates missing objects. Given only a name, `create` keeps the
 /// current settings, or those recorded on the claims.
-pub(crate) fn recreate_command(seen: &Observed) -> String {
-    in_namespace(seen, &recreate_suggestion(seen))
-}
-
-pub(crate) fn recreate_suggestion(seen: &Observed) -> Suggestion {
+pub(crate) fn recreate_command(seen: &Observed) -> Suggestion {
     // Without the flag, an externally edited field causes a conflict.
     command!("kubectl zk create {}", seen.name)
         .arg_if(!seen.foreign.is_empty(), "--force-conflicts")
-}
-
-/// Appends the ensemble's namespace and the connection flags to a command.
-pub(crate) fn in_namespace(seen: &Observed, command: &Suggestion) -> String {
-    command.in_namespace(&seen.namespace)
 }

@@ -21,6 +21,7 @@ use crate::health::finding::Severity;
 use crate::health::rule::Case;
 use crate::health::rule::Source;
 use crate::health::rule_outcomes::unavailable_reason;
+use crate::text::text;
 
 /// What the present findings say against a change.
 #[derive(Default)]
@@ -47,12 +48,15 @@ pub(crate) fn objections(mut seen: Observed, change: &Change<'_>) -> Objections 
     {
         if !erases_only_spare_copies(&seen, change) {
             let erased = servers(change.erased.iter().copied());
-            let what =
-                format!("{what}; deleting the data of {erased} may lose the only intact tree");
+            let what = text!(
+                "{}; deleting the data of {erased} may lose the only intact tree",
+                what
+            );
             found.losses.push(Case::new(what).with_fix(fix));
         } else if change.stops_or_erases() {
-            let what = format!(
-                "{what}; a server that stops may lose the only intact tree, so save the trees first if you have not yet"
+            let what = text!(
+                "{}; a server that stops may lose the only intact tree, so save the trees first if you have not yet",
+                what
             );
             found.warnings.push(Case::new(what).with_fix(fix));
         }

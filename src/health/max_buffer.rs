@@ -10,6 +10,7 @@ use crate::ensemble::observed::inspection::Znode;
 use crate::health::danger::record_limits;
 use crate::health::resource_limits::update_advice;
 use crate::health::running;
+use crate::text::Text;
 
 /// The assumed bytes per child in a list that could not be measured. Corresponds to a long name.
 const ASSUMED_NAME: u64 = 50;
@@ -65,7 +66,7 @@ pub(super) fn list_size(znode: &Znode) -> u64 {
 /// an intent or during an unfinished update.
 ///
 /// All findings suggest the same command, so running them in sequence never lowers the limit.
-pub(super) fn raise_buffer_command(seen: &Observed) -> Option<String> {
+pub(super) fn raise_buffer_command(seen: &Observed) -> Option<Text> {
     let mut sizes = Vec::new();
     if let Fact::Known(znodes) = &seen.inspection.znodes {
         sizes.extend(znodes.seen.iter().map(|it| it.size.max(list_size(it))));

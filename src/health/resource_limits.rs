@@ -13,6 +13,7 @@ use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings::servers::CPU_LIMIT;
 use crate::ensemble::settings::servers::MEMORY;
+use crate::text::Text;
 
 /// The lowest usable CPU limit, in millicores. A server needs over a second of CPU time to start.
 const MIN_CPU_MILLIS: i128 = 100;
@@ -63,19 +64,19 @@ pub(super) fn limits_below_heap(seen: &Observed) -> Vec<(ServerId, &Quantity)> {
 
 /// Returns the command that raises the limit keeping a server down. Returns `None` if `trouble` has
 /// a better fix, or if the pod is ready, in which case the connection may be slow instead.
-pub(super) fn raise_command(member: &Member, trouble: &Trouble, seen: &Observed) -> Option<String> {
+pub(super) fn raise_command(member: &Member, trouble: &Trouble, seen: &Observed) -> Option<Text> {
     if low_cpu(member).is_some() {
         let is_down = !member.pod.as_ref()?.ready && !trouble.lasting;
         return raise_cpu_command(seen).filter(|_| is_down);
     }
-    let pod = out_of_memory(member)
-        .filter(|pod| trouble.suggestion() == Some(pod.crash_logs_command()))?;
+    let pod =
+        out_of_memory(member).filter(|pod| trouble.fix == Some(pod.crash_logs_command().into()))?;
     oom_fix(pod, seen)
 }
 
 /// Returns the command that reverts an external edit or overrides a default CPU limit. Never lowers
 /// the ensemble's own setting.
-fn raise_cpu_command(seen: &Observed) -> Option<String> {
+fn raise_cpu_command(seen: &Observed) -> Option<Text> {
     if has_resource_drift(seen) {
         return update_advice(seen, SettingChange::default());
     }
@@ -87,7 +88,7 @@ fn raise_cpu_command(seen: &Observed) -> Option<String> {
 
 /// Returns the fix for a pod that ran out of memory. If its limit is below the desired one, raising
 /// the desired limit does not help.
-pub(super) fn oom_fix(pod: &Pod, seen: &Observed) -> Option<String> {
+pub(super) fn oom_fix(pod: &Pod, seen: &Observed) -> Option<Text> {
     let desired = &seen.ensemble()?.memory;
     if pod.memory_limit.as_ref().is_some_and(|it| it < desired) {
         return update_advice(seen, SettingChange::default()).filter(|_| has_resource_drift(seen));
@@ -97,7 +98,7 @@ pub(super) fn oom_fix(pod: &Pod, seen: &Observed) -> Option<String> {
 
 /// Returns the command that doubles the heap and the highest memory limit. Returns `None` during an
 /// unfinished update, or if admission already withholds memory.
-pub(super) fn raise_memory_command(seen: &Observed) -> Option<String> {
+pub(super) fn raise_memory_command(seen: &Observed) -> Option<Text> {
     Some(seen.advice(&more_memory(seen).filter(|_| !seen.updating)?))
 }
 
@@ -121,7 +122,7 @@ pub(crate) fn more_memory(seen: &Observed) -> Option<SettingChange> {
 }
 
 /// Says how to make the change. Returns `None` during an unfinished update.
-pub(super) fn update_advice(seen: &Observed, change: SettingChange) -> Option<String> {
+pub(super) fn update_advice(seen: &Observed, change: SettingChange) -> Option<Text> {
     let force = has_resource_drift(seen).then_some(ForceConflicts);
     (!seen.updating).then(|| seen.advice(&change.with(force)))
 }

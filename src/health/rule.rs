@@ -4,7 +4,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
+use crate::text::Text;
 
 /// The page that has a section for each rule.
 const PAGE: &str = "docs/findings.md";
@@ -165,7 +165,7 @@ impl Rule {
         let only = seeding
             .and_then(|it| it.aim.suggestion(&seen.name))
             .or(adoption.map(|it| it.command(&seen.name)))
-            .map(|it| in_namespace(seen, &it));
+            .map(Text::from);
         let finding = |case: Case| Finding {
             id: self.id,
             severity: case.severity.unwrap_or(self.severity),
@@ -212,16 +212,16 @@ pub(crate) struct Case {
     /// The affected servers.
     pub(crate) servers: Vec<ServerId>,
     /// A one-sentence description, without a final period.
-    pub(crate) what: String,
+    pub(crate) what: Text,
     /// The command that fixes or diagnoses the problem, or the edit of the ensemble's file.
-    pub(crate) fix: Option<String>,
+    pub(crate) fix: Option<Text>,
     /// Overrides the rule's severity.
     pub(crate) severity: Option<Severity>,
 }
 
 impl Case {
     /// Creates a case with no servers, no fix and the rule's severity.
-    pub(crate) fn new(what: impl Into<String>) -> Self {
+    pub(crate) fn new(what: impl Into<Text>) -> Self {
         Self {
             servers: Vec::new(),
             what: what.into(),
@@ -238,8 +238,8 @@ impl Case {
     }
 
     #[must_use]
-    pub(crate) fn with_fix(mut self, command: impl Into<Option<String>>) -> Self {
-        self.fix = command.into();
+    pub(crate) fn with_fix(mut self, command: impl Into<Text>) -> Self {
+        self.fix = command.into().non_empty();
         self
     }
 

@@ -220,6 +220,7 @@ fn round_up(number: i128, step: i128) -> i128 {
 mod tests {
     use super::*;
     use crate::health::danger::Severity;
+    use crate::text::ToText as _;
 
     fn ensemble(jvm_flags: &str) -> Ensemble {
         Ensemble {
@@ -302,7 +303,7 @@ mod tests {
             4
         );
         assert_eq!(
-            change(&data, &old, &found).to_string(),
+            change(&data, &old, &found).to_text(),
             "--jvm-flags='-Xss1m -Djute.maxbuffer=8388608' --memory 30976Mi --storage 51Gi --config extendedTypesEnabled=true"
         );
     }

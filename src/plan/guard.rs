@@ -36,6 +36,8 @@ use crate::plan::guard::agreement::Disagreement;
 use crate::plan::guard::security::Exposure;
 use crate::plan::guard::security::Obstacle;
 use crate::plan::step::Step;
+use crate::text::Text;
+use crate::text::text;
 
 /// A change of the settings that servers run with.
 #[derive(Clone, Debug)]
@@ -82,7 +84,7 @@ pub(crate) struct Review {
     pub(crate) mismatches: Vec<Mismatch>,
     pub(crate) clients: BTreeSet<(Impact, IpAddr)>,
     pub(crate) exposure: Option<Exposure>,
-    pub(crate) warnings: Vec<String>,
+    pub(crate) warnings: Vec<Text>,
 }
 
 pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
@@ -96,7 +98,10 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
         exposure: running
             .values()
             .find_map(|it| security::exposure(&it.security, &wanted.security)),
-        warnings: version_warnings(transition, evidence.version),
+        warnings: version_warnings(transition, evidence.version)
+            .into_iter()
+            .map(Text::from)
+            .collect(),
         ..Review::default()
     };
     match &evidence.data {
@@ -105,12 +110,10 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
             let lowered = transition.lowered();
             if lowered.contains(&Setting::Memory) && data.heap_bytes == 0 {
                 let text = "it is unknown whether the data fits the lower heap: no server reports its size";
-                review.warnings.push(text.to_owned());
+                review.warnings.push(text.into());
             }
             review.warnings.extend(data.unmeasured.iter().map(|it| {
-                format!(
-                    "the size of {it} is unknown, so the new settings are not checked against it"
-                )
+                text!("the size of {it} is unknown, so the new settings are not checked against it")
             }));
             let may_be_lowered = |it: &Mismatch| {
                 it.setting.needs_znodes()
@@ -141,7 +144,7 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
                 review.warnings.push(
                     "the znodes fit the lower jute.maxbuffer, but a server whose disk still has a \
                      larger record will not start until the limit is raised again"
-                        .to_owned(),
+                        .into(),
                 );
             }
         }
@@ -150,8 +153,10 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
             let near = review
                 .mismatches
                 .extract_if(.., |it| it.severity == Severity::Near);
-            review.warnings.extend(near.map(|it| it.problem));
-            review.warnings.extend(sizing::locked_out(data, wanted));
+            review.warnings.extend(near.map(|it| it.problem.into()));
+            review
+                .warnings
+                .extend(sizing::locked_out(data, wanted).into_iter().map(Text::from));
         }
     }
     for client in &evidence.clients {
@@ -169,13 +174,13 @@ pub(crate) fn review(transition: &Transition, evidence: &Evidence) -> Review {
             .chain(logins)
             .chain(agreement::side_effect(server, wanted).filter(|_| 1 < running.len()))
         {
-            if review.warnings.iter().all(|it| it != effect) {
-                review.warnings.push(effect.to_owned());
+            if !review.warnings.contains(&effect.into()) {
+                review.warnings.push(effect.into());
             }
         }
     }
     if transition.closes_plaintext_port() && !evidence.inherited_services.is_empty() {
-        review.warnings.push(format!(
+        review.warnings.push(text!(
             "the inherited Services and their pod names lead only to the plaintext port, and will \
              serve no client: {}; give their clients the address that `connection-string` prints, \
              or use {}; `status` reports these Services until you retire them",

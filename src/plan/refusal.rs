@@ -9,6 +9,7 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::permission::listed;
+use crate::text::Text;
 
 /// A reason for refusing a change.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -93,9 +94,9 @@ pub(crate) enum Refusal {
         /// The reason for the conflict.
         why: &'static str,
         /// The command that resumes the other change.
-        go_on: Option<String>,
+        go_on: Option<Text>,
         /// The command that reverts the other change.
-        back: Option<String>,
+        back: Option<Text>,
     },
     /// Another change has preempted this one.
     #[error("someone else is changing it: {0}")]

@@ -19,6 +19,8 @@ use crate::ensemble::intent::placement::ZONE;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
 use crate::manifest;
+use crate::text::Text;
+use crate::text::text;
 
 const RESOURCES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
 
@@ -69,17 +71,18 @@ pub(crate) fn node_problem(ensemble: &Ensemble, nodes: &[Node]) -> Option<String
 pub(crate) fn storage_class_problem(
     wanted: Option<&str>,
     classes: &[(String, bool)],
-) -> Option<String> {
+) -> Option<Text> {
     let is_meant =
         |(name, is_default): &(String, bool)| wanted.map_or(*is_default, |it| it == name);
     (!classes.iter().any(is_meant)).then(|| match wanted {
-        Some(class) => format!(
+        Some(class) => text!(
             "there is no StorageClass {class}: the servers wait until there are volumes of that \
              class"
         ),
-        None => format!(
-            "the cluster has no default StorageClass: name one with {STORAGE_CLASS}, or the \
-             servers wait for volumes"
+        None => text!(
+            "the cluster has no default StorageClass: name one with {}, or the \
+             servers wait for volumes",
+            STORAGE_CLASS
         ),
     })
 }

@@ -19,6 +19,9 @@ use std::sync::atomic::Ordering;
 
 use tokio::time::Instant;
 
+use crate::text::Text;
+use crate::text::ToText;
+use crate::text::wording::Wording;
 use crate::ui::format::table::TableStyle;
 use crate::ui::format::wrap;
 use crate::ui::terminal::color::ColorChoice;
@@ -57,6 +60,7 @@ pub struct Ui {
     /// The warnings so far, if repeated ones are skipped.
     warned: Mutex<Option<BTreeSet<String>>>,
     assumes_yes: AtomicBool,
+    wording: Mutex<Wording>,
 }
 
 /// Why stdout could not be written.
@@ -115,6 +119,7 @@ impl Ui {
             final_warning: Mutex::default(),
             warned: Mutex::default(),
             assumes_yes: AtomicBool::default(),
+            wording: Mutex::default(),
         }
     }
 
@@ -166,16 +171,34 @@ impl Ui {
             })
     }
 
+    /// Returns how this command's messages are worded.
+    pub(crate) fn wording(&self) -> Wording {
+        self.wording
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
+    }
+
+    /// Changes the wording of all later messages, including the error that ends the command.
+    pub(crate) fn reword(&self, change: impl FnOnce(&mut Wording)) {
+        change(&mut self.wording.lock().unwrap_or_else(PoisonError::into_inner));
+    }
+
+    /// Returns the words of a text, for output that is not a message.
+    pub(crate) fn word(&self, text: &(impl ToText + ?Sized)) -> String {
+        text.to_text().render(&self.wording())
+    }
+
     /// Prints a status message to stderr, unless `--quiet` is set.
-    pub fn status(&self, text: &str) {
+    pub fn status(&self, text: &(impl ToText + ?Sized)) {
         if !self.options.quiet {
-            self.print_message("", text);
+            self.print_message("", &self.word(text));
         }
     }
 
     /// Warns on stderr: `Warning: …`.
-    pub fn warning(&self, text: &str) {
-        self.print_advice("Warning:", text);
+    pub(crate) fn warning(&self, text: &(impl ToText + ?Sized)) {
+        self.print_advice("Warning:", &self.word(text));
     }
 
     fn print_advice(&self, prefix: &str, text: &str) {
@@ -197,9 +220,9 @@ impl Ui {
 
     /// Keeps a warning and its hint for the end of the command, where a long output cannot bury
     /// them. They replace an earlier pair.
-    pub(crate) fn warn_at_end(&self, warning: String, hint: String) {
+    pub(crate) fn warn_at_end(&self, warning: impl Into<Text>, hint: impl Into<Text>) {
         if let Ok(mut kept) = self.final_warning.lock() {
-            *kept = Some((warning, hint));
+            *kept = Some((self.word(&warning.into()), self.word(&hint.into())));
         }
     }
 
@@ -210,10 +233,10 @@ impl Ui {
         }
     }
 
-    /// Keeps a hint for the end of the command.
-    pub(crate) fn hint_at_end(&self, hint: String) {
+    /// Keeps a hint for the end of the command, in the present wording.
+    pub(crate) fn hint_at_end(&self, hint: impl Into<Text>) {
         if let Ok(mut kept) = self.final_hints.lock() {
-            kept.push(hint);
+            kept.push(self.word(&hint.into()));
         }
     }
 
@@ -231,17 +254,17 @@ impl Ui {
     }
 
     /// Prints a suggested next step to stderr: `hint: …`.
-    pub fn hint(&self, text: &str) {
-        self.print_advice("hint:", text);
+    pub(crate) fn hint(&self, text: &(impl ToText + ?Sized)) {
+        self.print_advice("hint:", &self.word(text));
     }
 
     /// Prints an error and its causes in kubectl's style, followed by the hints.
-    pub fn error(&self, error: &dyn Error, hints: &[String]) {
-        let chain = messages::error_chain(error);
+    pub(crate) fn error(&self, message: &Text, cause: Option<&dyn Error>, hints: &[Text]) {
+        let chain = messages::with_causes(self.word(message), cause);
         let own = messages::has_standard_prefix(&chain);
         self.print_message(if own { "" } else { "error:" }, &chain);
         for hint in hints {
-            self.print_message("hint:", hint);
+            self.print_message("hint:", &self.word(hint));
         }
     }
 

@@ -19,7 +19,6 @@ use crate::engine::plan_output::naming;
 use crate::engine::plan_output::print_view;
 use crate::engine::service_address::where_clients_connect;
 use crate::ensemble::declaration::Action;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
@@ -27,6 +26,7 @@ use crate::error::Kind;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::wording::Notation;
 use crate::ui::Format;
 use crate::view::steps::StepsView;
 
@@ -135,7 +135,7 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: ApplyArgs) -> Res
             return Err(error);
         }
         let error = error.with_role_for(&VERB);
-        ui.error(&error, &error.hints);
+        error.print(ui);
         exit = error.exit();
     }
     Ok(exit)
@@ -146,15 +146,24 @@ async fn apply(context: &Context<'_>, file: &EnsembleFile, args: &ApplyArgs) -> 
         Some(_) => Notation::Chart,
         None => Notation::File,
     };
-    let run = rounds::run(context, file, &args.flags, naming(&args.output));
-    let (changes, result) = notation.apply_to(run).await;
+    context.ui.reword(|it| {
+        it.namespace = Some(context.cluster.namespace.clone());
+        (it.notation, it.limited_force) = (notation, None);
+    });
+    let (changes, result) = Box::pin(rounds::run(
+        context,
+        file,
+        &args.flags,
+        naming(&args.output),
+    ))
+    .await;
     let subject = format!("ensemble/{}", file.name);
     let word = match changes.first() {
         None => "unchanged",
         Some(first) if first.action == Action::Create && first.subject == subject => "created",
         Some(_) => "configured",
     };
-    let failure = result.as_ref().err().map(ToString::to_string);
+    let failure = result.as_ref().err().map(|it| context.ui.word(it));
     let mut view = StepsView::done(&file.name, &context.cluster.namespace, changes, failure);
     view.dry_run = args.flags.is_dry_run();
     let is_wanted = match args.output {

@@ -45,6 +45,8 @@ use crate::error::SecretDenied;
 use crate::flags::dry_run::DryRun;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::Text;
+use crate::text::text;
 use crate::ui::Ui;
 pub(crate) use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::BackupCommand;
@@ -146,12 +148,12 @@ pub(crate) async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit,
         (Some(name), None) => back_up(context, name, &args)
             .await
             .map_err(|error| with_job_hint(context, name, args.record, error))
-            .map_err(|error| with_meant_commands(context, name, error)),
+            .map_err(|error| with_meant_commands(name, error)),
     }
 }
 
 /// `backup ls` is valid, because an ensemble may have that name. If it fails, a command was probably meant.
-fn with_meant_commands(context: &Context<'_>, name: &EnsembleName, mut error: Error) -> Error {
+fn with_meant_commands(name: &EnsembleName, mut error: Error) -> Error {
     let meant = match name.as_str() {
         "ls" | "list" => vec![
             command!("kubectl zk status NAME").purpose("for the last scheduled backup"),
@@ -163,8 +165,10 @@ fn with_meant_commands(context: &Context<'_>, name: &EnsembleName, mut error: Er
         _ => return error,
     };
     let why = format!("backup has no command {name}, so it was read as the name of an ensemble");
-    let meant = meant.iter().map(|command| context.in_namespace(command));
-    error.hints.splice(..0, [why].into_iter().chain(meant));
+    let meant = meant.iter().map(Text::from);
+    error
+        .hints
+        .splice(..0, [why.into()].into_iter().chain(meant));
     error
 }
 
@@ -259,7 +263,9 @@ async fn back_up(
     .await
     {
         // A failed Job would be retried and take another backup.
-        Err(error) if args.record && error.kind == Kind::Cluster => ui.error(&error, &[]),
+        Err(error) if args.record && error.kind == Kind::Cluster => {
+            ui.error(&error.message, error.cause(), &[]);
+        }
         pruned => pruned?,
     }
     secrets_error.map_or(Ok(Exit::Success), |it| {
@@ -310,8 +316,8 @@ async fn record_doubts(
         doubts.warn_if_unknown(ui);
     }
     for finding in doubts.findings {
-        ui.warning(&format!("the backup may lack data: {}", finding.what));
-        let check = || context.in_namespace(&command!("kubectl zk check {}", name));
+        ui.warning(&text!("the backup may lack data: {}", finding.what));
+        let check = || command!("kubectl zk check {}", name).into();
         ui.hint(&finding.fix.unwrap_or_else(check));
         manifest.findings.insert(finding.id.to_owned());
     }
@@ -390,7 +396,7 @@ async fn preview(
 
 fn prefixed(outcome: &str, error: Error) -> Error {
     Error {
-        message: format!("{outcome}: {}", error.message),
+        message: text!("{outcome}: {}", error.message),
         ..error
     }
 }
@@ -412,7 +418,7 @@ fn with_job_hint(context: &Context<'_>, name: &EnsembleName, records: bool, erro
          it",
     );
     Error {
-        hints: vec![context.in_namespace(&hint)],
+        hints: vec![hint.into()],
         ..error
     }
 }

@@ -126,7 +126,7 @@ pub(crate) async fn run(context: &Context<'_>, args: CheckArgs) -> Result<Exit, 
         _ => None,
     });
     health.findings = found.flatten().collect();
-    let view = CheckView::new(&seen, &health.summary, &reviewed);
+    let view = CheckView::new(&seen, &health.summary, &reviewed, &context.ui.wording());
     let view = if args.output.is_human_readable() {
         view.with_log(&down_server_warnings(context, &seen, &health.findings).await)
     } else {

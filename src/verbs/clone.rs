@@ -113,8 +113,12 @@ impl CloneArgs {
 pub(crate) async fn run(invocation: &Invocation<'_>, args: CloneArgs) -> Result<Exit, Error> {
     let from = &invocation.context().await?;
     let destination = args.destination(invocation.connection.clone());
-    let connect = invocation.destination_context(destination.clone());
-    let to = &destination.suggested_flags().apply_to(connect).await?;
+    // Each message suggests commands for the cluster that it is about.
+    let (ui, source) = (from.ui, from.ui.wording());
+    ui.reword(|it| it.connection = destination.suggested_flags());
+    let to = &invocation.destination_context(destination).await?;
+    let target = ui.wording().in_namespace(&to.cluster.namespace);
+    ui.reword(|it| *it = source);
     let place = |it: &Context<'_>| format!("{}/{}", it.cluster.context, it.cluster.namespace);
     if place(from) == place(to) && args.name == args.new {
         let error = Error::new(
@@ -131,25 +135,23 @@ pub(crate) async fn run(invocation: &Invocation<'_>, args: CloneArgs) -> Result<
     }
     let snapshot = PreparedSnapshot::from_capture(from.ui, backup, args.allow_inexact)?;
     let report = StepReport::new(&args.steps);
-    let create = async {
-        let created = Box::pin(new_ensemble::create(
-            to,
-            &args.new,
-            snapshot,
-            args.desired,
-            args.timeout,
-            &report,
-        ))
-        .await;
-        report
-            .print(to, &args.new, "created", created)
-            .map_err(|error| Error {
-                // The Role is needed in the destination, and must not be suggested for the source too.
-                lacks: None,
-                ..error.with_role_for(&VERB)
-            })
-    };
-    destination.suggested_flags().apply_to(create).await
+    ui.reword(|it| *it = target);
+    let created = Box::pin(new_ensemble::create(
+        to,
+        &args.new,
+        snapshot,
+        args.desired,
+        args.timeout,
+        &report,
+    ))
+    .await;
+    report
+        .print(to, &args.new, "created", created)
+        .map_err(|error| Error {
+            // The Role is needed in the destination, and must not be suggested for the source too.
+            lacks: None,
+            ..error.with_role_for(&VERB)
+        })
 }
 
 async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> {

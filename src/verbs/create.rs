@@ -32,6 +32,7 @@ use crate::flags::dry_run::StepFlags;
 use crate::manifest;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::text;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::workflow::create::converge;
@@ -303,7 +304,7 @@ pub(crate) async fn print(
     }
     if secrets.is_empty() {
         let create = command!("kubectl zk create {}", ensemble.name).flag("-n", namespace);
-        ui.hint(&format!(
+        ui.hint(&text!(
             "the Secrets that the servers need are not printed: --with-identity prints fresh ones, \
              and `{}` creates them",
             create.in_cluster()

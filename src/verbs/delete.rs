@@ -52,6 +52,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::text;
 use crate::workflow::change;
 use crate::workflow::change::LeaseRequest;
 use crate::workflow::change::Ready;
@@ -147,12 +148,7 @@ pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit,
     let goes = |object: &OwnedObject| args.delete_data || !object.is_data();
     let seen = match (seen, objects.iter().any(goes)) {
         (Some(seen), _) if !seen.is_managed() && objects.is_empty() => {
-            return Err(unless_deleted(
-                context,
-                name,
-                unmanaged_error::delete_error(context, &seen),
-            )
-            .await);
+            return Err(unless_deleted(context, name, unmanaged_error::delete_error(&seen)).await);
         }
         (_, false) => return Err(nothing_to_delete(context, name, &objects).await),
         (seen, true) => seen,
@@ -225,10 +221,10 @@ pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit,
         context.ui.hint(&hint);
     }
     if has_schedule {
-        let end = context.in_namespace(&command!("kubectl zk backup {} --schedule none", name));
+        let end = command!("kubectl zk backup {} --schedule none", name);
         context
             .ui
-            .hint(&format!("its backup schedule stays; to end it: {end}"));
+            .hint(&text!("its backup schedule stays; to end it: {}", end));
     }
     Ok(Exit::Success)
 }
@@ -323,10 +319,10 @@ async fn report_retained(context: &Context<'_>, name: &EnsembleName, staying: &[
         .map(ToString::to_string)
         .collect();
     if lost.is_empty() {
-        context.ui.hint(&format!(
+        context.ui.hint(&text!(
             "the disks and the identity are kept: `{}` reuses them, `{}` deletes them and all data",
-            context.in_namespace(&command!("kubectl zk create {}", name)),
-            context.in_namespace(&command!("kubectl zk delete {} --delete-data", name))
+            command!("kubectl zk create {}", name),
+            command!("kubectl zk delete {} --delete-data", name)
         ));
     } else {
         context.ui.warning(&format!(
@@ -347,7 +343,7 @@ async fn nothing_to_delete(
             .cluster
             .observe_third_party(name, ProbeOptions::default());
         return match other.await {
-            Ok(Some(seen)) => unmanaged_error::change_error(context, &seen, "delete"),
+            Ok(Some(seen)) => unmanaged_error::change_error(&seen, "delete"),
             _ => not_found(context, name).await,
         };
     }
@@ -359,13 +355,13 @@ async fn nothing_to_delete(
         Kind::NotFound,
         format!("ensemble {name} is already deleted; its disks and identity were kept"),
     )
-    .hint(format!(
+    .hint(text!(
         "to reuse them: {}",
-        context.in_namespace(&command!("kubectl zk create {}", name))
+        command!("kubectl zk create {}", name)
     ))
-    .hint(format!(
+    .hint(text!(
         "or to delete them and all data: {}",
-        context.in_namespace(&command!("kubectl zk delete {} --delete-data", name))
+        command!("kubectl zk delete {} --delete-data", name)
     ))
 }
 
@@ -452,16 +448,12 @@ fn check_adoption(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
     };
     let (name, source) = (&seen.name, &adoption.source.name);
     if adoption.can_undo() {
-        let undo = context.in_namespace(&command!(
-            "kubectl zk adopt {} --name {} --undo",
-            source,
-            name
-        ));
+        let undo = command!("kubectl zk adopt {} --name {} --undo", source, name);
         return Err(Error::new(
             Kind::Refused,
             format!("cannot delete ensemble {name}: it is adopting ensemble {source}"),
         )
-        .hint(format!("to remove it and leave {source} as it was: {undo}")));
+        .hint(text!("to remove it and leave {source} as it was: {}", undo)));
     }
     context.ui.warning(&format!(
         "the clients of {source} use these servers too, and the old disks lack the later writes; \

@@ -31,7 +31,6 @@ use crate::ensemble::Observed;
 use crate::ensemble::Permission;
 use crate::ensemble::diff::Naming;
 use crate::ensemble::intent::network_policy::PolicyDetection;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
@@ -50,6 +49,8 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::text;
+use crate::text::wording::Notation;
 use crate::ui::Format;
 use crate::ui::render;
 use crate::workflow::credentials::required_secrets;
@@ -171,13 +172,11 @@ async fn diff_files(
         .iter()
         .enumerate()
     {
-        let view = Notation::File
-            .apply_to(diff_file(
-                &Context { ui, cluster },
-                file,
-                naming(&args.output),
-            ))
-            .await?;
+        ui.reword(|it| {
+            (it.namespace, it.notation) = (Some(cluster.namespace.clone()), Notation::File);
+        });
+        let context = &Context { ui, cluster };
+        let view = Box::pin(diff_file(context, file, naming(&args.output))).await?;
         if 0 < index && matches!(args.output, Format::Yaml) {
             ui.data("---\n")?;
         }
@@ -245,10 +244,11 @@ pub(crate) async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, E
         return Err(Error::new(Kind::Refused, text));
     };
     if seen.updating {
-        let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
-        context.ui.warning(&format!(
+        let status = command!("kubectl zk status {}", seen.name);
+        context.ui.warning(&text!(
             "an update is not finished, so objects may still have the earlier settings; to see \
-             how to continue or go back: {status}"
+             how to continue or go back: {}",
+            status
         ));
     }
     let detection = args

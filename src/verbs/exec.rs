@@ -225,7 +225,7 @@ fn show_parsed(context: &Context<'_>, args: &ExecArgs, replies: &[Reply]) -> Res
     let item = |reply: &Reply| {
         let said = match &reply.answer {
             Ok(bytes) => Said::Answer(response_to_json(reply.word, bytes)),
-            Err(error) => Said::Error(error.to_string()),
+            Err(error) => Said::Error(context.ui.word(error)),
         };
         AnswerView::new(reply.id, reply.word, said)
     };
@@ -257,7 +257,7 @@ fn report_failures(context: &Context<'_>, replies: Vec<Reply>) -> Result<Exit, E
         return Ok(Exit::Success);
     };
     for error in &errors {
-        context.ui.error(error, &error.hints);
+        error.print(context.ui);
     }
     Err(last)
 }

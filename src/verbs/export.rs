@@ -38,6 +38,8 @@ use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::Text;
+use crate::text::text;
 use crate::ui::format::serialize;
 
 const WHY_CONNECT: &str = "the users' paths, from the ACLs";
@@ -103,7 +105,7 @@ pub(crate) async fn run(context: &Context<'_>, args: ExportArgs) -> Result<Exit,
     let name = &args.name;
     let seen = require_managed(context, name, "export").await?;
     let state = Declaration {
-        ensemble: goal(context, &seen)?,
+        ensemble: goal(&seen)?,
         users: Box::pin(users::current(context, &seen)).await?,
         client_certificates: Box::pin(certificates::current(context, &seen)).await?,
         monitoring: Box::pin(monitoring::current(context, &seen)).await?,
@@ -116,7 +118,7 @@ pub(crate) async fn run(context: &Context<'_>, args: ExportArgs) -> Result<Exit,
     }
     let base = FileDefaults::of(&state.ensemble, seen.applied_record())
         .and_then(|it| it.base(&state.ensemble))
-        .map_err(|error| desired::unreadable_defaults(context, name, error))?;
+        .map_err(|error| desired::unreadable_defaults(name, error))?;
     let spec = fields::spec(&state, backup.as_ref(), &base);
     let file =
         json!({"apiVersion": API_VERSION, "kind": KIND, "metadata": {"name": name}, "spec": spec});
@@ -141,11 +143,11 @@ pub(crate) async fn run(context: &Context<'_>, args: ExportArgs) -> Result<Exit,
 }
 
 /// Returns the intent as it is at the end of any TLS migration.
-fn goal(context: &Context<'_>, seen: &Observed) -> Result<Ensemble, Error> {
+fn goal(seen: &Observed) -> Result<Ensemble, Error> {
     let name = &seen.name;
     let refuse = |why: &str, hint: Suggestion| {
         let text = format!("cannot export ensemble {name}: {why}");
-        Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&hint)))
+        Err(Error::new(Kind::Refused, text).hint(hint))
     };
     let Some(mut ensemble) = seen.ensemble().cloned() else {
         return refuse(
@@ -164,15 +166,16 @@ fn goal(context: &Context<'_>, seen: &Observed) -> Result<Ensemble, Error> {
 }
 
 /// An earlier release or a manual edit may have stored a value that no file can state.
-fn round_trip_problem(spec: &Spec, base: Ensemble, current: &Ensemble) -> Option<String> {
+fn round_trip_problem(spec: &Spec, base: Ensemble, current: &Ensemble) -> Option<Text> {
     match desired::declare(spec, base, current) {
         Ok(declared) => {
             let differences = current.changes(&declared.ensemble, Naming::User);
             let fields: Vec<String> = differences.into_iter().map(|it| it.field).collect();
             (!fields.is_empty())
                 .then(|| format!("applying this file would change {}", fields.join(", ")))
+                .map(Text::from)
         }
-        Err(error) => Some(format!(
+        Err(error) => Some(text!(
             "edit the file before you apply it: {}",
             error.message
         )),

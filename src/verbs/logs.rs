@@ -199,7 +199,7 @@ fn report_failures(
     };
     for (_, fault) in faults {
         let error = Error::from(fault);
-        context.ui.error(&error, &error.hints);
+        error.print(context.ui);
     }
     Err(last.into())
 }

@@ -26,6 +26,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::text;
 use crate::tools::cluster::prometheus_selectors::SELECTED_KINDS;
 use crate::tools::cluster::prometheus_selectors::prometheus_matches;
 use crate::tools::view::monitoring::dashboard;
@@ -114,7 +115,7 @@ pub(crate) async fn run(context: &Context<'_>, args: MonitoringArgs) -> Result<E
         let update = context.look_up_advice(name, &METRICS.enable("true")).await;
         let text = format!("ensemble {name} has no metrics for Prometheus to scrape");
         return Err(Error::new(Kind::Refused, text)
-            .hint(format!("to turn them on, with a rolling restart: {update}")));
+            .hint(text!("to turn them on, with a rolling restart: {}", update)));
     }
     let has_rules = matches!(args.file, None | Some(PlainFile::PrometheusRules));
     let certificate_expiry = if has_rules && ensemble.security.tls.is_on() {
@@ -152,7 +153,7 @@ async fn read_intent(context: &Context<'_>, name: &EnsembleName) -> Result<Ensem
             Kind::Refused,
             format!("cannot print the monitoring of ensemble {name}: {why}"),
         )
-        .hint(context.in_namespace(&hint))
+        .hint(hint)
     };
     match context.cluster.intent(name).await?.0 {
         Intent::Known(ensemble) => Ok(*ensemble),

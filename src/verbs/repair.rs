@@ -41,6 +41,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
+use crate::text::text;
 use crate::verbs::repair::diverged_data::DataRepair;
 use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
@@ -204,10 +205,11 @@ async fn certify_addresses(context: &Context<'_>, ensemble: &Ensemble) -> Result
     match required_secrets::ensure_certificates(context, ensemble).await {
         Err(why) if !matches!(why.kind, Kind::Interrupted | Kind::Terminated) => {
             let (ui, name) = (context.ui, &ensemble.name);
-            ui.warning(&format!(
-                "the servers' certificate may lack the new addresses: {why}"
+            ui.warning(&text!(
+                "the servers' certificate may lack the new addresses: {}",
+                why
             ));
-            ui.hint(&context.in_namespace(&command!("kubectl zk tls rotate {}", name)));
+            ui.hint(&command!("kubectl zk tls rotate {}", name));
             Ok(())
         }
         result => result,

@@ -250,7 +250,7 @@ async fn save_tree(
             name.pod(*id)
         )
         .purpose("nothing was changed; only if this keeps failing, give up the stale tree");
-        error.hint(context.in_namespace(&delete))
+        error.hint(delete)
     })?;
     let diff = command!("kubectl zk backup diff {} {}", file.display(), name)
         .purpose("afterwards, compare the trees; - marks what only the stale one has");
@@ -261,7 +261,7 @@ async fn save_tree(
     )
     .purpose("to bring such znodes back");
     for next in [diff, restore] {
-        context.ui.hint(&context.in_namespace(&next));
+        context.ui.hint(&next);
     }
     Ok(())
 }

@@ -27,7 +27,6 @@ use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::suggestion::ConnectionFlags;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::file_argument::write_error;
@@ -43,6 +42,7 @@ use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::wording::Wording;
 use crate::ui::Format;
 use crate::ui::render;
 use crate::verbs::report::archive::Archive;
@@ -151,9 +151,7 @@ struct Report<'a> {
 
 impl Report<'_> {
     async fn collect(mut self) -> io::Result<Vec<u8>> {
-        // The report is for others, so its fixes do not name this user's kubeconfig or context.
-        let health = async { self.add_health() };
-        ConnectionFlags::default().apply_to(health).await?;
+        self.add_health()?;
         self.add_versions().await?;
         self.add_objects().await?;
         let pods = self.seen.members.values();
@@ -168,9 +166,10 @@ impl Report<'_> {
 
     /// Adds the output of `status` and `check`.
     fn add_health(&mut self) -> io::Result<()> {
-        let health = assess(self.seen);
-        let check = CheckView::new(self.seen, &health.summary, &review(self.seen));
-        let status = EnsembleStatus::new(self.seen, &health);
+        // The report is for others, so its fixes do not name this user's kubeconfig or context.
+        let (health, wording) = (assess(self.seen), &Wording::default());
+        let check = CheckView::new(self.seen, &health.summary, &review(self.seen), wording);
+        let status = EnsembleStatus::new(self.seen, &health, wording);
         let wide = render(&status, &Format::Wide, true, false).map_err(io::Error::other)?;
         self.archive.text("status.txt", &wide)?;
         self.archive.json("status.json", &status)?;
@@ -221,7 +220,7 @@ impl Report<'_> {
                         self.archive
                             .text(&path, &String::from_utf8_lossy(&answer))?;
                     }
-                    Err(error) => self.faults.push(error.to_string()),
+                    Err(error) => self.faults.push(error.message.unscoped()),
                 }
             }
         }

@@ -46,6 +46,7 @@ use crate::flags::value_parsers;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::text;
 
 /// Examples and required permissions of `restore`.
 pub(crate) const VERB: VerbSpec = VerbSpec {
@@ -294,10 +295,10 @@ async fn restore_as_new(
             .hint("this only fills the first disk; `create` then starts the servers");
         return Ok(Exit::Success);
     }
-    let create = context.in_namespace(&command!("kubectl zk create {}", args.name));
+    let create = command!("kubectl zk create {}", args.name);
     context
         .ui
-        .hint(&format!("create the ensemble from it: {create}"));
+        .hint(&text!("create the ensemble from it: {}", create));
     Ok(Exit::Success)
 }
 

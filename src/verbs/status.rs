@@ -156,7 +156,7 @@ pub(crate) async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit,
             }
             match show(context, &args).await {
                 Err(error) if error.kind == Kind::BrokenPipe => return Err(error),
-                Err(error) => context.ui.error(&error, &error.hints),
+                Err(error) => error.print(context.ui),
                 Ok(_) => {}
             }
         }
@@ -190,7 +190,7 @@ async fn render_one(
 ) -> Result<(String, Vec<Health>), Error> {
     let seen = observe(context, name, depth).await?;
     warn_of_unread_schedule(context, &seen);
-    let (view, health) = assess_status(&seen);
+    let (view, health) = assess_status(context, &seen);
     let view = if args.no_logs || !args.output.is_human_readable() || !view.needs_log() {
         view
     } else {
@@ -235,8 +235,10 @@ async fn render_all(
     for seen in seen.iter().filter(|it| it.is_managed()) {
         warn_of_unread_schedule(context, seen);
     }
-    let (views, judged): (Vec<_>, Vec<_>) =
-        seen.into_iter().map(|seen| assess_status(&seen)).unzip();
+    let (views, judged): (Vec<_>, Vec<_>) = seen
+        .into_iter()
+        .map(|seen| assess_status(context, &seen))
+        .unzip();
     if views.is_empty() && args.output.is_human_readable() {
         let place = if args.all_namespaces {
             String::new()
@@ -298,9 +300,12 @@ fn warn_of_unread_schedule(context: &Context<'_>, seen: &Observed) {
     }
 }
 
-fn assess_status(seen: &Observed) -> (EnsembleStatus, Health) {
+fn assess_status(context: &Context<'_>, seen: &Observed) -> (EnsembleStatus, Health) {
     let health = health::assess(seen);
-    (EnsembleStatus::new(seen, &health), health)
+    (
+        EnsembleStatus::new(seen, &health, &context.ui.wording()),
+        health,
+    )
 }
 
 /// A list queries `mntr` only for formats that show its data.

@@ -26,6 +26,7 @@ use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::security::view::tls_status::TlsStatus;
+use crate::text::text;
 use crate::ui::Format;
 use crate::workflow::permissions::READ_CERTIFICATES;
 use crate::workflow::permissions::TLS_NEEDS;
@@ -113,7 +114,7 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
     member_lookup::resolve(context, name).await?;
     let name = &name.clone();
     let (mut seen, ensemble) = require_intent(context, name, "manage the certificates of").await?;
-    let enable = format!(
+    let enable = text!(
         "to serve clients over TLS: {}",
         seen.advice(&TLS.enable("both"))
     );
@@ -131,7 +132,7 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
             print_view(
                 context,
                 &args.output,
-                &TlsStatus::new(&seen, &ensemble.security, &findings),
+                &TlsStatus::new(&seen, &ensemble.security, &findings, &context.ui.wording()),
             )?;
             if !ensemble.security.tls.is_on() {
                 context.ui.hint(&enable);

@@ -139,7 +139,7 @@ pub(crate) async fn run(context: &Context<'_>, args: TopArgs) -> Result<Exit, Er
             Kind::Cluster,
             format!("no server of ensemble {} reported its load", args.name),
         )
-        .hint(context.in_namespace(&command!("kubectl zk status {}", args.name))));
+        .hint(command!("kubectl zk status {}", args.name)));
     }
     ui.data(&render(
         &view,

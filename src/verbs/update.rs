@@ -115,12 +115,17 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
     let result = Box::pin(update::run(context, &options, &first, &desired)).await;
     result.map_err(|mut error| {
         // On its own, that cure would become the update that `--undo` reverts.
-        let cure = first.cure(&DISRUPTION_BUDGET.set(false));
-        if undo && error.hints.contains(&context.in_namespace(&cure)) {
+        let cure = DISRUPTION_BUDGET.set(false).command(&first.name);
+        if undo
+            && error
+                .hints
+                .iter()
+                .any(|it| it.unscoped() == cure.unscoped())
+        {
             let both = cure
                 .args(["--undo"])
                 .arg_if(options.replace_disks, "--replace-disks");
-            error.hints = vec![context.in_namespace(&both)];
+            error.hints = vec![both.into()];
         }
         error
     })

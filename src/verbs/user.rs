@@ -40,6 +40,7 @@ use crate::security::workflow::superuser_rotation;
 use crate::security::workflow::user;
 use crate::security::workflow::user::account::UserChange;
 use crate::ui::Format;
+use crate::ui::Ui;
 use crate::workflow::permissions::USER_NEEDS;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
@@ -225,7 +226,7 @@ async fn list(context: &Context<'_>, name: &EnsembleName, output: &Format) -> Re
     let all = seen.inspection.users.known_items();
     let items: Vec<UserView> = all
         .filter(|(user, _)| *user != PLUGIN_USER)
-        .map(|(user, login)| view(&seen, user, login))
+        .map(|(user, login)| view(context.ui, &seen, user, login))
         .collect();
     if items.is_empty() && output.is_human_readable() {
         context.ui.status(&format!("ensemble/{name} has no users"));
@@ -249,7 +250,7 @@ async fn list(context: &Context<'_>, name: &EnsembleName, output: &Format) -> Re
     Ok(())
 }
 
-fn view(seen: &Observed, user: &str, login: &UserLogin) -> UserView {
+fn view(ui: &Ui, seen: &Observed, user: &str, login: &UserLogin) -> UserView {
     let is_listed = seen
         .ensemble()
         .is_some_and(|it| it.security.sasl_users.contains_key(user));
@@ -275,7 +276,7 @@ fn view(seen: &Observed, user: &str, login: &UserLogin) -> UserView {
                 None => "set",
             },
         },
-        problem: case.as_ref().map(|it| it.what.clone()),
-        fix: case.and_then(|it| it.fix),
+        problem: case.as_ref().map(|it| ui.word(&it.what)),
+        fix: case.and_then(|it| Some(ui.word(&it.fix?))),
     }
 }

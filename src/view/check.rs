@@ -20,6 +20,7 @@ use crate::health::verdict::Summary;
 use crate::health::verdict::Verdict;
 use crate::plan::incident;
 use crate::plan::incident::next_step::NextStep;
+use crate::text::wording::Wording;
 use crate::ui::Cell;
 use crate::ui::Table;
 use crate::ui::TextOptions;
@@ -102,7 +103,13 @@ pub(crate) struct CheckedView {
 }
 
 impl CheckView {
-    pub(crate) fn new(seen: &Observed, summary: &Summary, reviewed: &[Reviewed]) -> Self {
+    pub(crate) fn new(
+        seen: &Observed,
+        summary: &Summary,
+        reviewed: &[Reviewed],
+        wording: &Wording,
+    ) -> Self {
+        let wording = &wording.in_namespace(&seen.namespace);
         let next_step = incident::next_step(seen);
         Self {
             api_version: API_VERSION,
@@ -114,11 +121,11 @@ impl CheckView {
             last_backup: LastBackupView::of(seen),
             checks: reviewed
                 .iter()
-                .flat_map(|it| CheckedView::all(it, seen, next_step.as_ref()))
+                .flat_map(|it| CheckedView::all(it, seen, next_step.as_ref(), wording))
                 .collect(),
             next_step: next_step
                 .as_ref()
-                .map(|it| NextStepView::new(it, &assess(seen).findings)),
+                .map(|it| NextStepView::new(it, &assess(seen).findings, wording)),
         }
     }
 
@@ -263,7 +270,12 @@ impl CheckedView {
         }
     }
 
-    fn all(reviewed: &Reviewed, seen: &Observed, step: Option<&NextStep>) -> Vec<Self> {
+    fn all(
+        reviewed: &Reviewed,
+        seen: &Observed,
+        step: Option<&NextStep>,
+        wording: &Wording,
+    ) -> Vec<Self> {
         let fine = reviewed.rule.fine;
         match &reviewed.outcome {
             Outcome::Found(findings) => findings
@@ -271,7 +283,7 @@ impl CheckedView {
                 .map(|it| Self {
                     is_symptom: step.is_some_and(|step| step.is_cause_of(it)),
                     is_cause: step.is_some_and(|step| step.repeats(it)),
-                    ..Self::found(reviewed, it)
+                    ..Self::found(reviewed, it, wording)
                 })
                 .collect(),
             Outcome::Fine => vec![Self {
@@ -309,11 +321,15 @@ impl CheckedView {
         }
     }
 
-    fn found(reviewed: &Reviewed, finding: &Finding) -> Self {
+    fn found(reviewed: &Reviewed, finding: &Finding, wording: &Wording) -> Self {
         Self {
             servers: finding.servers.iter().map(|id| id.get()).collect(),
-            fix: finding.fix.clone(),
-            ..Self::new(reviewed, finding.severity.into(), finding.what.clone())
+            fix: finding.fix.as_ref().map(|it| it.render(wording)),
+            ..Self::new(
+                reviewed,
+                finding.severity.into(),
+                finding.what.render(wording),
+            )
         }
     }
 

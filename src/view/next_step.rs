@@ -6,6 +6,7 @@ use serde::Serialize;
 use crate::health::finding::Finding;
 use crate::plan::incident::next_step::Action;
 use crate::plan::incident::next_step::NextStep;
+use crate::text::wording::Wording;
 use crate::ui::TextOptions;
 use crate::ui::format::wrap;
 use crate::view::log_json_and_excerpts::finding_details;
@@ -41,14 +42,14 @@ struct ActionView {
 }
 
 impl NextStepView {
-    pub(super) fn new(step: &NextStep, findings: &[Finding]) -> Self {
+    pub(super) fn new(step: &NextStep, findings: &[Finding], wording: &Wording) -> Self {
         let repeated = findings.iter().find(|it| it.what == step.cause);
         let view = |it: &Action| ActionView {
-            description: it.description.clone(),
-            command: it.command.clone(),
+            description: it.description.render(wording),
+            command: it.command.as_ref().map(|it| it.render(wording)),
         };
         Self {
-            cause: step.cause.clone(),
+            cause: step.cause.render(wording),
             next: view(&step.action),
             otherwise: step.alternative.as_ref().map(view),
             is_confirmed: step.is_confirmed,

@@ -5,6 +5,8 @@ use serde::Serialize;
 
 use crate::ensemble::Ensemble;
 use crate::health::finding::Severity;
+use crate::text::Text;
+use crate::text::wording::Wording;
 use crate::ui::Table;
 use crate::ui::TextOptions;
 use crate::ui::Tone;
@@ -38,9 +40,45 @@ pub(crate) struct PreflightView {
     pub(crate) checks: Vec<CheckedView>,
 }
 
+/// The result of one check.
+pub(crate) struct PreflightCheck {
+    id: &'static str,
+    result: CheckResult,
+    message: Text,
+    fix: Option<Text>,
+}
+
+impl PreflightCheck {
+    pub(crate) fn new(id: &'static str, result: CheckResult, message: impl Into<Text>) -> Self {
+        Self {
+            id,
+            result,
+            message: message.into(),
+            fix: None,
+        }
+    }
+
+    pub(crate) fn with_fix(self, fix: impl Into<Text>) -> Self {
+        Self {
+            fix: fix.into().non_empty(),
+            ..self
+        }
+    }
+}
+
 impl PreflightView {
     /// Creates the view of the preflight results.
-    pub(crate) fn new(ensemble: &Ensemble, namespace: &str, checks: Vec<CheckedView>) -> Self {
+    pub(crate) fn new(
+        ensemble: &Ensemble,
+        namespace: &str,
+        checks: Vec<PreflightCheck>,
+        wording: &Wording,
+    ) -> Self {
+        let view = |it: PreflightCheck| {
+            let fix = it.fix.map(|fix| fix.render(wording));
+            CheckedView::before(it.id, it.result, it.message.render(wording), fix)
+        };
+        let checks: Vec<CheckedView> = checks.into_iter().map(view).collect();
         Self {
             api_version: API_VERSION,
             kind: "Preflight",

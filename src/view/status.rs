@@ -14,6 +14,7 @@ use crate::health::finding::Severity;
 use crate::health::verdict::Verdict;
 use crate::plan::incident;
 use crate::plan::incident::next_step::NextStep;
+use crate::text::wording::Wording;
 use crate::ui::Table;
 use crate::ui::TextOptions;
 use crate::ui::Tone;
@@ -129,10 +130,11 @@ pub(crate) struct FindingView {
 
 impl EnsembleStatus {
     /// Creates the view of an observation and its health assessment.
-    pub(crate) fn new(seen: &Observed, health: &Health) -> Self {
+    pub(crate) fn new(seen: &Observed, health: &Health, wording: &Wording) -> Self {
+        let wording = &wording.in_namespace(&seen.namespace);
         let summary = &health.summary;
         let step = incident::next_step(seen);
-        let symptom = |it| FindingView::new(it).beside(step.as_ref(), it);
+        let symptom = |it| FindingView::new(it, wording).beside(step.as_ref(), it);
         Self {
             api_version: API_VERSION,
             kind: "EnsembleStatus",
@@ -174,7 +176,7 @@ impl EnsembleStatus {
             findings: health.findings.iter().map(symptom).collect(),
             next_step: step
                 .as_ref()
-                .map(|it| NextStepView::new(it, &health.findings)),
+                .map(|it| NextStepView::new(it, &health.findings, wording)),
         }
     }
 
@@ -242,13 +244,13 @@ impl EnsembleStatus {
 }
 
 impl FindingView {
-    pub(crate) fn new(finding: &Finding) -> Self {
+    pub(crate) fn new(finding: &Finding, wording: &Wording) -> Self {
         Self {
             id: finding.id,
             severity: finding.severity.as_str(),
             servers: finding.servers.iter().map(|id| id.get()).collect(),
-            message: finding.what.clone(),
-            fix: finding.fix.clone(),
+            message: finding.what.render(wording),
+            fix: finding.fix.as_ref().map(|it| it.render(wording)),
             log: Vec::new(),
             is_symptom: false,
             is_cause: false,

@@ -68,7 +68,7 @@ pub(crate) async fn keep_working(
                  CronJob",
             ),
         };
-        context.ui.warn_at_end(problem, context.in_namespace(&hint));
+        context.ui.warn_at_end(problem, hint);
     }
 }
 

@@ -296,7 +296,7 @@ impl<'a> Change<'a> {
         let Drive {
             context, output, ..
         } = self.drive;
-        let steps = require_complete_plan(context, &seen, plan)?;
+        let steps = require_complete_plan(&seen, plan)?;
         print_dry_run(context, output, &seen, steps, (self.done, self.dry_run))
     }
 

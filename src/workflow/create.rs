@@ -26,6 +26,7 @@ use crate::flags::dry_run::DryRun;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::plan::members::unfinished::has_pending_joiner;
+use crate::text::text;
 use crate::ui::Format;
 use crate::ui::render;
 use crate::workflow::change;
@@ -183,9 +184,9 @@ async fn remove_helper_pod(context: &Context<'_>, name: &EnsembleName, lease: &C
     };
     if cluster.has_helper_pod(name).await && Box::pin(removed).await.is_err() {
         let delete = command!("kubectl delete pod {}", name.restore_pod());
-        context.ui.hint(
-            &context.in_namespace(&delete.purpose("a restore has left its pod; to remove it")),
-        );
+        context
+            .ui
+            .hint(&delete.purpose("a restore has left its pod; to remove it"));
     }
 }
 
@@ -303,9 +304,10 @@ async fn exit_without_waiting(
     }
     lease.abandon().await;
     let name = &found.ensemble.name;
-    let again = context.in_namespace(&command!("kubectl zk create {}", name));
-    context.ui.hint(&format!(
-        "it will be sealed when its quorum is verified: {again}"
+    let again = command!("kubectl zk create {}", name);
+    context.ui.hint(&text!(
+        "it will be sealed when its quorum is verified: {}",
+        again
     ));
     Ok(Exit::Success)
 }

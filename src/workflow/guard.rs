@@ -41,6 +41,8 @@ use crate::plan::guard::election::Election;
 use crate::plan::guard::restarts;
 use crate::plan::guard::review;
 use crate::plan::step::Step;
+use crate::text::Text;
+use crate::text::text;
 use crate::workflow::guard::served_data::Examined;
 use crate::workflow::guard::verdict::Route;
 use crate::workflow::guard::verdict::Verdict;
@@ -56,7 +58,7 @@ pub(crate) struct Guard<'a> {
     /// The desired state to which the command updates the objects, if it does.
     wanted: Option<&'a Ensemble>,
     /// The warnings that were printed, which a later check does not repeat.
-    warned: RefCell<BTreeSet<String>>,
+    warned: RefCell<BTreeSet<Text>>,
     /// The damaged certificate Secrets that the command replaces before it starts a pod.
     reissued: RefCell<BTreeSet<String>>,
     /// Whether an election was forecast. A later forecast would repeat it with other figures.
@@ -151,7 +153,7 @@ impl<'a> Guard<'a> {
             || transition.lowers_any(&[Setting::MaxClientCnxns, Setting::MaxCnxns]);
         let clients = connected_clients::list(self.context, seen, transition, self.route, of_all);
         let clients = Box::pin(clients).await.map_err(|error| {
-            error.hint(format!(
+            error.hint(text!(
                 "run the same command again when it answers, or {}",
                 verdict.way_to_insist()
             ))
@@ -330,8 +332,8 @@ impl<'a> Guard<'a> {
         }
     }
 
-    fn warn(&self, warnings: impl IntoIterator<Item = String>) {
-        for warning in warnings {
+    fn warn(&self, warnings: impl IntoIterator<Item = impl Into<Text>>) {
+        for warning in warnings.into_iter().map(Into::into) {
             if self.warned.borrow_mut().insert(warning.clone()) {
                 self.context.ui.warning(&warning);
             }

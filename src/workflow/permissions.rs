@@ -22,6 +22,7 @@ use crate::rights::requirement::PORT_FORWARD;
 use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
+use crate::text::text;
 
 pub(crate) const SCALE_NEEDS: &[Need] = needs![
     LIST_OBJECTS,
@@ -253,7 +254,7 @@ pub(crate) async fn require_permissions(
             )
             .await?
         {
-            let role = context.in_namespace(&command!("kubectl zk rbac").args(verbs.split(' ')));
+            let role = command!("kubectl zk rbac").args(verbs.split(' '));
             let error = Error::new(
                 Kind::Refused,
                 format!(
@@ -261,7 +262,7 @@ pub(crate) async fn require_permissions(
                     need.rule()
                 ),
             );
-            return Err(error.hint(format!("this Role has all that it takes: {role}")));
+            return Err(error.hint(text!("this Role has all that it takes: {}", role)));
         }
     }
     Ok(())

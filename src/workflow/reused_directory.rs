@@ -32,7 +32,7 @@ pub(crate) async fn require_empty_start(
                 "server {id} is in sync, but started with its earlier data: the provisioner gave \
                  its new claim the directory of the old one"
             );
-            Err(Error::new(Kind::Cluster, text).hint(context.in_namespace(&again)))
+            Err(Error::new(Kind::Cluster, text).hint(again))
         }
     }
 }

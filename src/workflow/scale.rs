@@ -36,6 +36,7 @@ use crate::plan::members::scale::Goal;
 use crate::plan::run_state::Run;
 use crate::plan::scheduling;
 use crate::plan::step::Step;
+use crate::text::text;
 use crate::ui::Format;
 use crate::ui::PromptError;
 use crate::workflow::admission::new_servers;
@@ -303,9 +304,7 @@ async fn check_name_conflicts(
         .preflight(&seen.name, &|_| wished.clone())
         .await?;
     match start_resume_or_refuse::object_conflict(&wished, &preflight.existing) {
-        Some(found) => Err(create::conflicting_objects_error(
-            context, "scale", &wished, found,
-        )),
+        Some(found) => Err(create::conflicting_objects_error("scale", &wished, found)),
         None => Ok(()),
     }
 }
@@ -393,9 +392,9 @@ fn report_retained(context: &Context<'_>, DriveResult { seen, steps }: &DriveRes
         // disks in use.
         let scale =
             scale_command(&seen.name, goal.voters, goal.observers.into()).args(["--delete-data"]);
-        context.ui.hint(&format!(
+        context.ui.hint(&text!(
             "to delete the disks of the removed servers, with their data: {}",
-            context.in_namespace(&scale)
+            scale
         ));
     }
 }

@@ -24,6 +24,7 @@ use crate::error::Kind;
 use crate::health::checks::quotas::raise_command;
 use crate::health::danger::HEAP_PER_DATA;
 use crate::health::danger::is_true;
+use crate::text::text;
 use crate::ui::format::units;
 use crate::workflow::batched_writes::MAX_BATCH_BYTES;
 use crate::zookeeper::error::SessionError;
@@ -175,7 +176,7 @@ async fn refuse_if_enforced(
     );
     let doubt = match enforces_quotas(context, seen).await {
         Some(true) => {
-            let hint = format!("to raise the quota: {}", raise_command(seen, quota, needed));
+            let hint = text!("to raise the quota: {}", raise_command(seen, quota, needed));
             return Err(
                 Error::new(Kind::Refused, format!("nothing was changed: {text}")).hint(hint),
             );

@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use kubectl_zk::testing::ToText as _;
 use kubectl_zk::testing::Ui;
 use kubectl_zk::testing::read_tree;
 use simd_adler32::adler32;
@@ -24,7 +25,7 @@ pub(crate) fn read(parser: &str, bytes: &[u8]) -> Result<(), String> {
     } else {
         folder.path()
     };
-    read_tree(&Ui::capture().0, path, &mut drop).map_err(|error| error.to_string())
+    read_tree(&Ui::capture().0, path, &mut drop).map_err(|error| error.to_text().unscoped())
 }
 
 fn seal_snapshot(bytes: &[u8]) -> Vec<u8> {

@@ -19,6 +19,7 @@ use crate::sources::sources;
 /// The layers, lowest first. A module may use only itself and lower layers.
 const LAYERS: &[&[&str]] = &[
     &["sample"],
+    &["text"],
     &["ensemble"],
     &["manifest", "health", "zookeeper", "rights"],
     &["plan"],
@@ -55,6 +56,7 @@ const CLUSTER_LAYERS: &[&str] = &[
 
 /// Pure modules: no I/O, clock, randomness or waiting.
 const PURE: &[&str] = &[
+    "text",
     "ensemble",
     "manifest",
     "plan",
@@ -177,7 +179,7 @@ fn the_terminal_knows_no_domain() {
     let files = ImportGraph::read();
     let domain = files
         .edges()
-        .filter(|(from, to)| module(from) == "ui" && module(to) != "ui");
+        .filter(|(from, to)| module(from) == "ui" && !["ui", "text"].contains(&module(to)));
     none(domain.map(|(from, to)| format!("{from} must not use {to}")));
 }
 

@@ -16,6 +16,7 @@ use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::redact;
 use crate::health::danger::short_init_limit;
+use crate::text::Text;
 
 /// Returns the lines that precede the prompt.
 pub(crate) fn lines(
@@ -63,7 +64,7 @@ pub(crate) fn lines(
     all
 }
 
-pub(crate) fn warnings(found: &Inspection, ensemble: &Ensemble) -> Vec<String> {
+pub(crate) fn warnings(found: &Inspection, ensemble: &Ensemble) -> Vec<Text> {
     let (leader, adoption) = (found.leader(), ensemble.adoption_record());
     let mut all = Vec::new();
     if leader.config.get("skipACL") == Some("yes") {
@@ -97,8 +98,10 @@ pub(crate) fn warnings(found: &Inspection, ensemble: &Ensemble) -> Vec<String> {
         ));
     }
     all.extend(short_source_limit(found, ensemble).filter(|_| adoption.method != Method::Copy));
-    all.extend(ensemble.warnings());
-    all
+    all.into_iter()
+        .map(Text::from)
+        .chain(ensemble.warnings())
+        .collect()
 }
 
 /// The old servers take part in the elections of an adoption, with their own `initLimit`.
@@ -270,7 +273,7 @@ mod tests {
         )
         .concat();
         assert!(said.contains("writes pause for about 15 s"), "{said}");
-        let said = warnings(&found, &ensemble).concat();
+        let said = Text::join(warnings(&found, &ensemble), "").shown();
         assert!(said.contains("first give them initLimit=68"), "{said}");
     }
 
@@ -282,8 +285,8 @@ mod tests {
         found.objects.services[1].spec.as_mut().unwrap().ip_families =
             Some(vec!["IPv4".to_owned(), "IPv6".to_owned()]);
         assert!(
-            warnings(&found, &ensemble)
-                .concat()
+            Text::join(warnings(&found, &ensemble), "")
+                .shown()
                 .contains("primary IP family")
         );
     }

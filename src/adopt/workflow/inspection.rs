@@ -33,7 +33,7 @@ pub(super) async fn inspect(
             Kind::Refused,
             format!("cannot adopt ensemble {name}: {why}"),
         )
-        .hint(context.in_namespace(&command!("kubectl zk status {}", name)))
+        .hint(command!("kubectl zk status {}", name))
     };
     if seen.is_managed() || seen.has_lost_intent() {
         return Err(refusal("kubectl zk manages it already"));

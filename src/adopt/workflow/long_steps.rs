@@ -28,6 +28,8 @@ use crate::observation::temporary_pod::Stage;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::poll;
+use crate::text::Text;
+use crate::text::text;
 use crate::workflow::temporary_pod::TemporaryPod;
 
 /// The time allowed for a new record to resolve. It exceeds the usual caching of a missing name.
@@ -84,15 +86,15 @@ pub(super) async fn test_dns(
         Ok(Some(_)) => {}
         Err(error) if error.kind == Kind::Deadline => {
             let hint = match denial {
-                Some(fault) => without_endpoints(context, &fault),
+                Some(fault) => without_endpoints(&fault),
                 None if uses_endpoints => {
                     "the cluster's DNS must publish the names in the EndpointSlices or the \
                      Endpoints of a headless Service"
-                        .to_owned()
+                        .into()
                 }
                 None => "if the cluster's DNS reads only Endpoints, as kube-dns does, first set \
                     quorumListenOnAllIPs=true on the old servers"
-                    .to_owned(),
+                    .into(),
             };
             return Err(options
                 .refusal(&format!("{host} does not resolve in pod {}", pod.name))
@@ -103,10 +105,10 @@ pub(super) async fn test_dns(
     Ok(())
 }
 
-pub(super) fn without_endpoints(context: &Context<'_>, denial: &Fault) -> String {
-    format!(
+pub(super) fn without_endpoints(denial: &Fault) -> Text {
+    text!(
         "the old pods' names are not published as Endpoints, which kube-dns needs and CoreDNS does not: {denial}; this Role has the rights: {}",
-        context.in_namespace(&command!("kubectl zk rbac adopt"))
+        command!("kubectl zk rbac adopt")
     )
 }
 

@@ -4,7 +4,6 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use crate::adopt::plan::AdoptGoal;
-use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Adoption;
@@ -24,6 +23,7 @@ use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::WHY_PROBE;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
+use crate::text::Text;
 use crate::workflow::create::permissions::LIST_LIMIT_RANGES;
 use crate::workflow::create::permissions::LIST_QUOTAS;
 
@@ -195,12 +195,7 @@ impl AdoptOptions {
     }
 
     /// Returns the command with the flags of this run, because the record may not have them.
-    pub(super) fn rerun_command(
-        &self,
-        context: &Context<'_>,
-        name: &EnsembleName,
-        observe_only: bool,
-    ) -> String {
+    pub(super) fn rerun_command(&self, name: &EnsembleName, observe_only: bool) -> Text {
         let folder = self.backup_folder.iter().map(|it| it.to_string_lossy());
         let delay = self.dns_delay.map(|it| format!("{}s", it.as_secs()));
         let command = self
@@ -211,12 +206,12 @@ impl AdoptOptions {
             .flag("--save-to", folder.filter(|it| it != "."))
             .arg_if(self.backup_folder.is_none(), "--no-backup")
             .flag("--dns-delay", delay);
-        context.in_namespace(&command)
+        command.into()
     }
 
     /// Returns this command for ensemble `name`, with one flag unless `flag` is empty.
-    pub(super) fn command(&self, context: &Context<'_>, name: &EnsembleName, flag: &str) -> String {
-        context.in_namespace(&self.adopt(name).arg_if(!flag.is_empty(), flag))
+    pub(super) fn command(&self, name: &EnsembleName, flag: &str) -> Text {
+        self.adopt(name).arg_if(!flag.is_empty(), flag).into()
     }
 
     fn adopt(&self, name: &EnsembleName) -> Suggestion {

@@ -50,7 +50,6 @@ use crate::ensemble::intent::network_policy::PolicyDetection;
 use crate::ensemble::intent::tls_stage::TlsStage;
 use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::ensemble::settings::servers::MEMORY;
-use crate::ensemble::shell;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -58,6 +57,9 @@ use crate::flags::create::EnsembleFlags;
 use crate::flags::security::protect;
 use crate::manifest;
 use crate::manifest::pod::ensemble_pod_labels;
+use crate::text::Text;
+use crate::text::shell;
+use crate::text::text;
 use crate::workflow::create::admission;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard;
@@ -100,10 +102,9 @@ pub(super) async fn prepare(
     let detection = existing.is_none().then(|| flags.omitted().policy);
     let ensemble = match existing {
         Some(existing) => with_flags(
-            context,
             options,
             &resumption::refreshed(existing, record, &logins)
-                .ok_or_else(|| changed_source(context, options, &existing.name))?,
+                .ok_or_else(|| changed_source(options, &existing.name))?,
             flags,
         )?,
         None => {
@@ -130,11 +131,8 @@ pub(super) async fn prepare(
         reasons.extend(unmet.into_iter().map(|it| it.reason));
         let error = options.refusal(&reasons.join("; "));
         return Err(match existing {
-            Some(_) => error.hint(format!(
-                "to give up: {}",
-                options.command(context, name, "--undo")
-            )),
-            None if review.has_free_name => with_offline_migration(context, &found, name, error),
+            Some(_) => error.hint(text!("to give up: {}", options.command(name, "--undo"))),
+            None if review.has_free_name => with_offline_migration(&found, name, error),
             None => error.hint(
                 "with another --name, this error has the commands for a migration with downtime",
             ),
@@ -148,20 +146,24 @@ pub(super) async fn prepare(
     failures.extend(data.err().into_iter().chain(secrets.err()));
     let dropped = &defaults.not_carried_over;
     let steps = preview(&around, &ensemble, &first_server(&ensemble));
+    let steps = steps.iter().map(|it| context.ui.word(it)).collect();
     for line in briefing::lines(&found, &ensemble, dropped, &review.policies, steps) {
         context.ui.status(&line);
     }
     let new_pod = ensemble_pod_labels(&ensemble);
     let risks = preconditions::risks(&around, &ensemble, &new_pod, controllers);
-    for warning in briefing::warnings(&found, &ensemble).iter().chain(&risks) {
-        context.ui.warning(warning);
+    for warning in briefing::warnings(&found, &ensemble)
+        .into_iter()
+        .chain(risks.into_iter().map(Text::from))
+    {
+        context.ui.warning(&warning);
     }
     let mut refusal = combine(options, unmet, failures);
     if review.has_free_name
         && controllers.is_some_and(|it| it.owner_exists)
         && !options.controller_stopped
     {
-        refusal = refusal.map(|it| with_offline_migration(context, &found, name, it));
+        refusal = refusal.map(|it| with_offline_migration(&found, name, it));
     }
     Ok(Prepared {
         ensemble,
@@ -203,10 +205,7 @@ async fn review(
     if options.observe_only && adoption.method == Method::Copy {
         unmet.push(Obstacle::new(
             "no server can join a standalone server, so --observe is not possible",
-            format!(
-                "to see the steps: {}",
-                options.command(context, name, "--dry-run")
-            ),
+            text!("to see the steps: {}", options.command(name, "--dry-run")),
         ));
     }
     let mut failures: Vec<Error> = Vec::new();
@@ -276,7 +275,7 @@ pub(super) async fn warn_of_flux(context: &Context<'_>, adoption: &Adoption) {
         ));
         context
             .ui
-            .hint(&format!("suspend it now: {}", object.suspend_command()));
+            .hint(&text!("suspend it now: {}", object.suspend_command()));
     }
 }
 
@@ -297,7 +296,7 @@ fn combine(
         );
     }
     failures.into_iter().reduce(|mut all, one| {
-        all.message = format!("{}; {}", all.message, one.message);
+        all.message = text!("{}; {}", all.message, one.message);
         all.hints.extend(one.hints);
         all
     })
@@ -382,7 +381,6 @@ async fn check_data(
 
 /// Applies the flags of a later run, so that it can correct settings with which a server cannot start.
 pub(super) fn with_flags(
-    context: &Context<'_>,
     options: &AdoptOptions,
     existing: &Ensemble,
     mut flags: EnsembleFlags,
@@ -401,25 +399,25 @@ pub(super) fn with_flags(
         existing.name,
         refused.join(", ")
     ));
-    let error = error.hint(format!(
+    let error = error.hint(text!(
         "continue without those flags, and use update or scale afterwards: {}",
-        options.command(context, &existing.name, "")
+        options.command(&existing.name, "")
     ));
     Err(if adoption.can_undo() {
-        error.hint(format!(
+        error.hint(text!(
             "or begin again, after: {}",
-            options.command(context, &existing.name, "--undo")
+            options.command(&existing.name, "--undo")
         ))
     } else {
         error
     })
 }
 
-fn changed_source(context: &Context<'_>, options: &AdoptOptions, name: &EnsembleName) -> Error {
-    let undo = options.command(context, name, "--undo");
+fn changed_source(options: &AdoptOptions, name: &EnsembleName) -> Error {
+    let undo = options.command(name, "--undo");
     options
         .refusal("its servers, logins or reconfigEnabled have changed since the adoption began")
-        .hint(format!("begin again, after: {undo}"))
+        .hint(text!("begin again, after: {}", undo))
 }
 
 async fn default_name(
@@ -512,12 +510,7 @@ async fn check_new_objects(context: &Context<'_>, ensemble: &Ensemble) -> Result
 }
 
 /// Adds the commands that migrate the data with downtime. Copying the leader's disk works for every source.
-fn with_offline_migration(
-    context: &Context<'_>,
-    found: &Inspection,
-    name: &EnsembleName,
-    error: Error,
-) -> Error {
+fn with_offline_migration(found: &Inspection, name: &EnsembleName, error: Error) -> Error {
     let (leader, source) = (found.leader(), &found.name);
     let directories: BTreeSet<String> = leader
         .config
@@ -525,28 +518,22 @@ fn with_offline_migration(
         .iter()
         .map(|it| shell::quote(&format!(".{it}/version-2")))
         .collect();
-    let exec = context.in_namespace(&command!(
+    let exec = command!(
         "kubectl exec {} -c {}",
         leader.facts.name,
         leader.facts.container
-    ));
-    let backup = context.in_namespace(&command!(
-        "kubectl zk backup {} --from - -o {}.tgz",
-        source,
-        source
-    ));
+    );
+    let backup = command!("kubectl zk backup {} --from - -o {}.tgz", source, source);
     error
-        .hint(format!(
-            "to migrate with downtime instead, stop the clients and take a backup: {exec} -- tar \
-             -C / -cz {} | {backup}",
-            Vec::from_iter(directories).join(" ")
+        .hint(text!(
+            "to migrate with downtime instead, stop the clients and take a backup: {} -- tar \
+             -C / -cz {} | {}",
+            exec,
+            Vec::from_iter(directories).join(" "),
+            backup
         ))
-        .hint(format!(
+        .hint(text!(
             "then create a new ensemble for them: {}",
-            context.in_namespace(&command!(
-                "kubectl zk create {} --from {}.tgz",
-                name,
-                source
-            ))
+            command!("kubectl zk create {} --from {}.tgz", name, source)
         ))
 }

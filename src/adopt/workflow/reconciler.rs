@@ -215,7 +215,7 @@ impl Reconciler for AdoptReconciler<'_> {
                     hints: vec![
                         "fix the cause; a later run accepts other values for flags such as \
                          --memory and --image"
-                            .to_owned(),
+                            .into(),
                     ],
                     ..startup_error(context, &seen, trouble.as_slice()).await
                 })
@@ -461,7 +461,7 @@ impl AdoptReconciler<'_> {
             self.has_warned_of_endpoints = true;
             self.context
                 .ui
-                .warning(&long_steps::without_endpoints(self.context, &denial));
+                .warning(&long_steps::without_endpoints(&denial));
         }
         self.applied = Some(ensemble);
         Ok(())

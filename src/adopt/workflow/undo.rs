@@ -30,6 +30,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::adopt_step::AdoptStep;
 use crate::poll;
+use crate::text::text;
 
 pub(super) fn undo_steps(adoption: &Adoption) -> Vec<AdoptStep> {
     let restart = (!adoption.stopped.is_empty()).then_some(AdoptStep::RestartSource);
@@ -40,11 +41,7 @@ pub(super) fn undo_steps(adoption: &Adoption) -> Vec<AdoptStep> {
         .collect()
 }
 
-pub(super) fn too_late_error(
-    context: &Context<'_>,
-    options: &AdoptOptions,
-    ensemble: &Ensemble,
-) -> Error {
+pub(super) fn too_late_error(options: &AdoptOptions, ensemble: &Ensemble) -> Error {
     let error = Error::new(
         Kind::Refused,
         format!(
@@ -53,9 +50,9 @@ pub(super) fn too_late_error(
         ),
     );
     if ensemble.adoption_record().is_in_progress() {
-        error.hint(format!(
+        error.hint(text!(
             "to finish it: {}",
-            options.command(context, &ensemble.name, "")
+            options.command(&ensemble.name, "")
         ))
     } else {
         error
@@ -73,7 +70,7 @@ pub(super) async fn undo(
     let (cluster, id) = (context.cluster, lease.id());
     let (seen, ensemble) = require_intent(context, name, "undo the adoption by").await?;
     if !ensemble.adoption_record().can_undo() {
-        return Err(too_late_error(context, options, &ensemble));
+        return Err(too_late_error(options, &ensemble));
     }
     let adoption = Adoption {
         phase: Phase::Undoing,

@@ -31,6 +31,8 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument;
+use crate::text::Text;
+use crate::text::text;
 pub(crate) use crate::view::API_VERSION;
 
 const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
@@ -85,9 +87,9 @@ pub(crate) fn read(paths: &[PathBuf], recursive: bool) -> Result<Vec<EnsembleFil
         }
     }
     let join = |first: Error, next: Error| {
-        first.hint(format!(
+        first.hint(text!(
             "also {}",
-            [vec![next.message], next.hints].concat().join("; ")
+            Text::join([next.message].into_iter().chain(next.hints), "; ")
         ))
     };
     if let Some(error) = errors.into_iter().reduce(join) {

@@ -10,10 +10,12 @@ use crate::health::checks::stalled_leader::LEADER_STALLED;
 use crate::health::checks::users::refused_logins;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
+use crate::text::Text;
+use crate::text::ToText as _;
 
 /// Returns the reasons why clients cannot work or the trees differ. A scheduled run holds up no
 /// release, so it also counts every other critical finding.
-pub(crate) fn reasons(seen: &Observed, findings: &[Finding], is_scheduled: bool) -> Vec<String> {
+pub(crate) fn reasons(seen: &Observed, findings: &[Finding], is_scheduled: bool) -> Vec<Text> {
     let outages = [
         TWO_LEADERS.id,
         LEADER_STALLED.id,
@@ -23,7 +25,7 @@ pub(crate) fn reasons(seen: &Observed, findings: &[Finding], is_scheduled: bool)
     let needs_certificates = seen
         .ensemble()
         .is_some_and(|it| it.security.admits_by_certificate());
-    let of_clients: Vec<String> = failing_client_ports(seen)
+    let of_clients: Vec<Text> = failing_client_ports(seen)
         .into_iter()
         .chain(refused_logins(seen))
         .map(|it| it.what)
@@ -36,7 +38,7 @@ pub(crate) fn reasons(seen: &Observed, findings: &[Finding], is_scheduled: bool)
     let no_quorum = seen
         .leader()
         .is_none()
-        .then(|| seen.no_quorum_reason().to_string());
+        .then(|| seen.no_quorum_reason().to_text());
     no_quorum
         .into_iter()
         .chain(findings.iter().filter(counts).map(|it| it.what.clone()))

@@ -33,6 +33,7 @@ use crate::security::existing_secret;
 use crate::security::renewed_trust;
 use crate::security::require_authority;
 use crate::security::write_secret;
+use crate::text::text;
 use crate::workflow::credentials::certificate_rotation::CertificateRun;
 use crate::workflow::credentials::certificate_rotation::simulate;
 
@@ -170,7 +171,7 @@ pub(crate) async fn apply(
     );
     let hint =
         command!("kubectl zk tls rotate {}", name).purpose("restore the Secret, or replace the CA");
-    Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&hint)))
+    Err(Error::new(Kind::Refused, text).hint(hint))
 }
 
 /// Returns the lifetime of each client's certificate, except for those of deleted users.
@@ -372,18 +373,16 @@ fn warn_of_orphans<'a>(
     for client in undeclared.filter(|it| it.is_orphan) {
         let ClientSecret { name, user, .. } = client;
         let keep = if client.record().is_default(ensemble) {
-            format!("add {user} to spec.clientCertificates")
+            text!("add {user} to spec.clientCertificates")
         } else {
-            format!("run `{}`", context.in_namespace(&client.renewal(ensemble)))
+            text!("run `{}`", client.renewal(ensemble))
         };
         context.ui.warning(&format!(
             "Secret {name} is not renewed, because user {user} may have been deleted"
         ));
         context.ui.hint(
-            &context.in_namespace(
-                &command!("kubectl delete secret {}", name)
-                    .purpose(format!("if a client needs it, {keep}; otherwise")),
-            ),
+            &command!("kubectl delete secret {}", name)
+                .purpose(text!("if a client needs it, {}; otherwise", keep)),
         );
     }
 }
@@ -423,11 +422,9 @@ fn warn_of_authorities(context: &Context<'_>, name: &EnsembleName, stored: &Stor
         };
         ui.warning(&format!("Secret {secret} {problem}"));
         ui.hint(
-            &context.in_namespace(
-                &command!("kubectl zk tls rotate {}", name)
-                    .args(flag.split_whitespace())
-                    .purpose(advice),
-            ),
+            &command!("kubectl zk tls rotate {}", name)
+                .args(flag.split_whitespace())
+                .purpose(advice),
         );
     }
 }
@@ -451,9 +448,9 @@ pub(super) async fn track_other_namespaces(context: &Context<'_>, seen: &Observe
         if state.clients.unread.contains(&secret) {
             time = registry.expiry.get(&secret).copied();
             if time.is_none() {
-                context.ui.warning(&format!(
+                context.ui.warning(&text!(
                     "when Secret {secret} expires is unknown; to issue and record it again: {}",
-                    context.in_namespace(&record.command(&seen.name))
+                    record.command(&seen.name)
                 ));
             }
         }

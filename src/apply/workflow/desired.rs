@@ -28,6 +28,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::external_service::Stated;
 use crate::flags::security::protect;
+use crate::text::text;
 
 /// Returns the state that the file declares, and `record` with the file's hash and defaults. For a
 /// file that has been applied, it sends no request.
@@ -39,7 +40,7 @@ pub(crate) async fn resolve(
 ) -> Result<(Declaration, AppliedRecord), Error> {
     let (name, spec) = (&file.name, &file.spec);
     let omitted = spec.flags()?.omitted();
-    let unreadable = |error| unreadable_defaults(context, name, error);
+    let unreadable = |error| unreadable_defaults(name, error);
     let (declaration, defaults) = if let Some(current) = current {
         let mut defaults = FileDefaults::of(current, record).map_err(unreadable)?;
         forget_stated(&mut defaults, spec, omitted, record.is_none());
@@ -197,20 +198,11 @@ async fn default_class(
     })
 }
 
-pub(crate) fn unreadable_defaults(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    cause: serde_json::Error,
-) -> Error {
+pub(crate) fn unreadable_defaults(name: &EnsembleName, cause: serde_json::Error) -> Error {
     let text = format!("cannot read the defaults that apply recorded for ensemble {name}");
-    let forget = context.in_namespace(&command!(
-        "kubectl annotate configmap {} {}-",
-        name.intent(),
-        APPLIED
-    ));
-    Error::new(Kind::Refused, text)
-        .caused_by(cause)
-        .hint(format!(
-            "use the plugin version that wrote them, or discard them: {forget}"
-        ))
+    let forget = command!("kubectl annotate configmap {} {}-", name.intent(), APPLIED);
+    Error::new(Kind::Refused, text).caused_by(cause).hint(text!(
+        "use the plugin version that wrote them, or discard them: {}",
+        forget
+    ))
 }

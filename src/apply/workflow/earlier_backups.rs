@@ -11,13 +11,14 @@ use crate::apply::workflow::schedule;
 use crate::backup::ScheduleFlags;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::observation::temporary_pod::Stage;
+use crate::text::text;
+use crate::text::wording::Notation;
 use crate::workflow::temporary_pod::TemporaryPod;
 
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(120);
@@ -49,9 +50,10 @@ pub(super) async fn check(
         Ok(Some(file)) => Err(refusal(context, ensemble, &backup, &file)),
         Err(error) if matches!(error.kind, Kind::Interrupted | Kind::Terminated) => Err(error),
         Err(error) => {
-            context.ui.warning(&format!(
+            context.ui.warning(&text!(
                 "it is unknown whether {place} has backups of ensemble {name}, which \
-                 starts empty: {error}"
+                 starts empty: {}",
+                error
             ));
             Ok(())
         }
@@ -117,14 +119,14 @@ fn refusal(
         .flag("--s3-endpoint", backup.endpoint.url.as_ref())
         .flag("--decrypt-with", is_encrypted.then_some("KEY_FILE"))
         .purpose(purpose);
-    let afresh = match Notation::current() {
+    let afresh = match context.ui.wording().notation {
         Notation::Chart => "set the chart value `bootstrap: always` for one release",
         Notation::Flags | Notation::File => "add --bootstrap=always",
     };
     let text =
         format!("cannot create ensemble {name}: it has no data, but {place} has its backup {file}");
     Error::new(Kind::Refused, text)
-        .hint(context.in_namespace(&restore))
+        .hint(restore)
         .hint("then apply the file again, which restores its settings and the schedule")
         .hint(format!("to start afresh with an empty ensemble, {afresh}"))
 }

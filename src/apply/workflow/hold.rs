@@ -24,7 +24,6 @@ use crate::ensemble::Observed;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Declaration;
 use crate::ensemble::notation::Consent::ReplaceDisks;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::redact::REDACTED;
 use crate::ensemble::settings;
 use crate::ensemble::settings::servers::STORAGE;
@@ -35,6 +34,9 @@ use crate::plan::rolling::update::at_size_of;
 use crate::plan::unattended::hold::held_settings;
 use crate::plan::unattended::hold::is_unproven;
 use crate::plan::unattended::hold::is_weaker;
+use crate::text::Text;
+use crate::text::text;
+use crate::text::wording::Notation;
 use crate::ui::format::serialize;
 
 const USERS: &str = "users";
@@ -243,9 +245,10 @@ pub(super) fn error(seen: &Observed, held: &Held) -> Error {
             lines.trim_end()
         ));
         if lines.contains(REDACTED) {
-            let export = command!("kubectl zk export {}", seen.name).in_namespace(&seen.namespace);
-            error = error.hint(format!(
-                "first replace each {REDACTED} with its value: {export}"
+            let export = command!("kubectl zk export {}", seen.name);
+            error = error.hint(text!(
+                "first replace each {REDACTED} with its value: {}",
+                export
             ));
         }
     }
@@ -253,19 +256,20 @@ pub(super) fn error(seen: &Observed, held: &Held) -> Error {
         .iter()
         .any(|it| held.fields.contains_key(&it.field()))
     {
-        error = error.hint(format!(
+        error = error.hint(text!(
             "the disks have changed, and a repeated run does not replace them, even with \
-             {ReplaceDisks}"
+             {}",
+            ReplaceDisks
         ));
     }
-    error.hint(format!("to enforce the file instead, {}", way_to_enforce()))
+    error.hint(text!("to enforce the file instead, {}", way_to_enforce()))
 }
 
-pub(super) fn way_to_enforce() -> &'static str {
-    match Notation::current() {
+pub(super) fn way_to_enforce() -> Text {
+    Text::by_notation(|notation| match notation {
         Notation::Chart => "make a new release, for example by changing job.podAnnotations",
         Notation::Flags | Notation::File => {
             "apply it without --scheduled, and with a new --release or none"
         }
-    }
+    })
 }

@@ -17,6 +17,7 @@ use crate::ensemble::intent::labels::MONITORS;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::Text;
 use crate::tools::Lookup;
 use crate::tools::alert_target;
 use crate::tools::apply_monitoring_object;
@@ -53,13 +54,11 @@ pub(crate) async fn changes(
             skipped.join(" and ")
         ));
         context.ui.hint(
-            &context.in_namespace(
-                &command!(
-                    "kubectl zk monitoring {} --for prometheus-rules",
-                    declaration.ensemble.name
-                )
-                .purpose("for a plain Prometheus"),
-            ),
+            &command!(
+                "kubectl zk monitoring {} --for prometheus-rules",
+                declaration.ensemble.name
+            )
+            .purpose("for a plain Prometheus"),
         );
     }
     Ok(writes
@@ -118,7 +117,7 @@ pub(crate) async fn current(
 }
 
 /// Says how to remove the objects that outlive a deleted ensemble. One that cannot be read may exist.
-pub(crate) async fn leftovers_hint(context: &Context<'_>, ensemble: &Ensemble) -> Option<String> {
+pub(crate) async fn leftovers_hint(context: &Context<'_>, ensemble: &Ensemble) -> Option<Text> {
     let mut kinds = Vec::new();
     for document in documents(context, ensemble, &Labels::new(), None) {
         if let Ok(Lookup::Found(_)) | Err(_) = monitoring_object(context.cluster, &document).await {
@@ -137,7 +136,7 @@ pub(crate) async fn leftovers_hint(context: &Context<'_>, ensemble: &Ensemble) -
         MONITORS,
         ensemble.name
     );
-    Some(context.in_namespace(&remove.purpose(format!("{what}; to remove them"))))
+    Some(remove.purpose(format!("{what}; to remove them")).into())
 }
 
 async fn compare(context: &Context<'_>, declaration: &Declaration) -> Result<Comparison, Error> {
@@ -168,7 +167,7 @@ async fn compare(context: &Context<'_>, declaration: &Declaration) -> Result<Com
                 let object = subject(&document);
                 let text = format!("{object} exists, and does not belong to ensemble {name}");
                 let hint = command!("kubectl describe {}", object).purpose("to see whose it is");
-                return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&hint)));
+                return Err(Error::new(Kind::Refused, text).hint(hint));
             }
             Lookup::Found(live) => ["metadata", "spec", "data"]
                 .iter()

@@ -24,7 +24,6 @@ use crate::ensemble::declaration::Action;
 use crate::ensemble::declaration::AppliedRecord;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::declaration::Declaration;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::observed::backup_schedule::DAY;
 use crate::ensemble::store;
 use crate::ensemble::store::applied_record;
@@ -39,6 +38,9 @@ use crate::plan::conflict::resolve_observed;
 use crate::plan::incident;
 use crate::plan::unattended::ownership;
 use crate::poll;
+use crate::text::Text;
+use crate::text::text;
+use crate::text::wording::Notation;
 
 /// How long a problem must last to fail the run.
 const LASTING: Duration = Duration::from_secs(30);
@@ -89,11 +91,11 @@ pub(super) async fn check_health(
         let fix = finding
             .fix
             .as_ref()
-            .map(|it| format!("\n  {it}"))
+            .map(|it| text!("\n  {}", it))
             .unwrap_or_default();
         match finding.severity {
-            Severity::Info => ui.status(&format!("info: {}{fix}", finding.what)),
-            Severity::Critical | Severity::Warning => ui.warning(&format!("{}{fix}", finding.what)),
+            Severity::Info => ui.status(&text!("info: {}{}", finding.what, fix)),
+            Severity::Critical | Severity::Warning => ui.warning(&text!("{}{}", finding.what, fix)),
         }
     }
     certificates::track_other_namespaces(context, &seen).await;
@@ -102,9 +104,12 @@ pub(super) async fn check_health(
     }
     let error = Error::new(
         Kind::Cluster,
-        format!("ensemble {name} is not healthy: {}", reasons.join("; ")),
+        text!(
+            "ensemble {name} is not healthy: {}",
+            Text::join(reasons, "; ")
+        ),
     )
-    .hint(context.in_namespace(&command!("kubectl zk status {}", name)));
+    .hint(command!("kubectl zk status {}", name));
     Err(with_step(error, incident::cure(&seen)))
 }
 
@@ -123,7 +128,7 @@ pub(super) async fn record_success(
             || record.monitoring && history.last_success.is_none();
         if has_changed || is_awaited || flags.is_unattended() {
             history.record_success(now);
-            if Notation::current() == Notation::Chart {
+            if context.ui.wording().notation == Notation::Chart {
                 history.chart_format = Some(store::FORMAT);
             }
             if flags.scheduled {
@@ -156,7 +161,7 @@ pub(crate) async fn after_failure(
     {
         context
             .ui
-            .warning(&format!("no certificate was renewed: {other}"));
+            .warning(&text!("no certificate was renewed: {}", other));
     }
     if has_begun || flags.is_unattended() {
         edit_record(context, name, |it| {
@@ -173,7 +178,12 @@ pub(crate) async fn after_failure(
 fn failure(context: &Context<'_>, flags: &ApplyFlags, error: &Error) -> Failure {
     Failure {
         time: context.cluster.api_time(),
-        message: error.message.chars().take(MAX_MESSAGE_CHARS).collect(),
+        message: context
+            .ui
+            .word(error)
+            .chars()
+            .take(MAX_MESSAGE_CHARS)
+            .collect(),
         release: flags.release.clone(),
         was_scheduled: flags.scheduled,
         is_resolved: false,
@@ -204,7 +214,7 @@ async fn edit_record(
     if let Err(error) = Box::pin(written).await {
         context
             .ui
-            .warning(&format!("the result of this run is not recorded: {error}"));
+            .warning(&text!("the result of this run is not recorded: {}", error));
     }
 }
 

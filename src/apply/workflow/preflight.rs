@@ -28,13 +28,15 @@ use crate::ensemble::declaration::Action;
 use crate::ensemble::diff::Naming;
 use crate::ensemble::notation::Consent;
 use crate::ensemble::notation::Consent::ReplaceDisks;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers::check_release;
 use crate::plan::unattended::ownership::foreign_change;
 use crate::security::sasl_clients;
+use crate::text::Text;
+use crate::text::text;
+use crate::text::wording::Notation;
 use crate::ui::PromptError;
 use crate::workflow::create;
 use crate::workflow::credentials::required_secrets;
@@ -56,8 +58,8 @@ pub(super) async fn check_other_change(
         return Ok(());
     };
     let why = format!("{change}, and a scheduled run leaves that change alone");
-    let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
-    Err(refusal(&seen.name, &why).hint(format!("to see how to finish it: {status}")))
+    let status = command!("kubectl zk status {}", seen.name);
+    Err(refusal(&seen.name, &why).hint(text!("to see how to finish it: {}", status)))
 }
 
 /// Refuses the changes that lack their flag. Returns those that have it.
@@ -90,32 +92,36 @@ pub(super) async fn check_flags(
     let mut error = refusal(&desired.name, &format!("the file {}", effects.join(", ")));
     let (spent, missing): (Vec<&Risk>, Vec<&Risk>) = refused.iter().partition(|it| given.names(it));
     if !spent.is_empty() {
-        error = error.hint(format!(
+        error = error.hint(text!(
             "this release has run before, and its consent covers only what it changed then; if \
              that is intended, {}",
             way_to_enforce()
         ));
     }
-    error.hints.extend(consent_hints(&missing, &risks));
-    let export = context.in_namespace(&command!("kubectl zk export {}", desired.name));
+    error.hints.extend(consent_hints(
+        &missing,
+        &risks,
+        context.ui.wording().notation,
+    ));
+    let export = command!("kubectl zk export {}", desired.name);
     Err(match seen {
-        Some(_) => error.hint(format!("to see the file of its present state: {export}")),
+        Some(_) => error.hint(text!("to see the file of its present state: {}", export)),
         None => error,
     })
 }
 
 /// The second hint covers all risks, because it replaces the consents of the refused release.
-fn consent_hints(missing: &[&Risk], all: &[Risk]) -> Vec<String> {
+fn consent_hints(missing: &[&Risk], all: &[Risk], notation: Notation) -> Vec<Text> {
     let mut flags: Vec<Consent> = missing.iter().map(|it| it.consent).collect();
     flags.dedup();
     let consents: BTreeSet<Consent> = all.iter().map(|it| it.consent).collect();
     let named = |consent: &Consent| {
         let risks = all.iter().filter(|it| it.consent == *consent);
         let objects: BTreeSet<&String> = risks.map(|it| &it.object).collect();
-        consent.limited_to(&Vec::from_iter(objects))
+        consent.limited_to(&Vec::from_iter(objects), notation)
     };
     let lines: Vec<String> = consents.iter().map(named).collect();
-    let narrow = match Notation::current() {
+    let narrow = match notation {
         Notation::Chart => Some(format!(
             "to allow nothing else, or in place of a rollback, commit these same values with \
              these lines:\n{}",
@@ -128,8 +134,8 @@ fn consent_hints(missing: &[&Risk], all: &[Risk]) -> Vec<String> {
         )),
     };
     let wide =
-        (!flags.is_empty()).then(|| format!("if that is intended, add {}", Consent::list(&flags)));
-    wide.into_iter().chain(narrow).collect()
+        (!flags.is_empty()).then(|| text!("if that is intended, add {}", Consent::list(&flags)));
+    wide.into_iter().chain(narrow.map(Text::from)).collect()
 }
 
 /// Refuses a workflow that would replace a lost disk, identity or CA. A deleted ensemble starts from
@@ -141,7 +147,7 @@ pub(super) async fn check_losses(context: &Context<'_>, survey: &Survey) -> Resu
     // Removing a server replaces nothing.
     let writes = survey.stages.iter().any(|it| !matches!(*it, Stage::Scale(voters, observers) if voters <= current.replicas && observers <= current.observers));
     for (loss, command) in repairs::losses(context, seen, current).await? {
-        let hint = format!("restore it, or give it up: {command}");
+        let hint = text!("restore it, or give it up: {}", command);
         if seen.is_none() {
             context
                 .ui
@@ -149,7 +155,7 @@ pub(super) async fn check_losses(context: &Context<'_>, survey: &Survey) -> Resu
         } else if writes {
             return Err(refusal(&current.name, &loss).hint(hint));
         } else {
-            context.ui.warning(&format!("{loss}; {hint}"));
+            context.ui.warning(&text!("{loss}; {}", hint));
         }
     }
     Ok(())
@@ -164,7 +170,7 @@ pub(super) async fn check_release_is_current(
     if let Some(id) = flags
         .release
         .as_ref()
-        .filter(|_| Notation::current() == Notation::Chart)
+        .filter(|_| context.ui.wording().notation == Notation::Chart)
         && let Ok(Some(map)) = context.cluster.get::<ConfigMap>(&name.apply_job()).await
         && map.data.unwrap_or_default().get("release") != Some(id)
     {
@@ -195,7 +201,7 @@ pub(super) async fn check_displaced_file(
     }
     if stored.history.failed_file.as_ref() == Some(hash) {
         return Err(
-            refusal(&file.name, "a server has failed with this file before").hint(format!(
+            refusal(&file.name, "a server has failed with this file before").hint(text!(
                 "correct it; to try it again as it is, {}",
                 way_to_enforce()
             )),
@@ -231,7 +237,7 @@ pub(super) async fn check_bootstrap(
     }
 
     let has_data = has_data(context, name).await? || seen.is_some_and(|it| it.leader().is_some());
-    let no_bootstrap = match Notation::current() {
+    let no_bootstrap = match context.ui.wording().notation {
         Notation::Chart => "the chart value `bootstrap: false`",
         Notation::Flags | Notation::File => "--bootstrap=false",
     };
@@ -258,10 +264,11 @@ pub(super) async fn check_bootstrap(
         ),
         (false, false) => (&*forbidden, no_bootstrap),
     };
-    let restore = context.in_namespace(&command!("kubectl zk create {} --from FILE", name));
+    let restore = command!("kubectl zk create {} --from FILE", name);
     Err(refusal(name, why)
-        .hint(format!(
-            "if its data is lost, restore a backup first: {restore}"
+        .hint(text!(
+            "if its data is lost, restore a backup first: {}",
+            restore
         ))
         .hint(format!(
             "to create it all the same, apply the file without {flag}"

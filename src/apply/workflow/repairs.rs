@@ -29,6 +29,7 @@ use crate::plan::guard::Transition;
 use crate::plan::unattended::ownership::foreign_change;
 use crate::plan::unattended::ownership::repairs_goal;
 use crate::poll;
+use crate::text::Text;
 use crate::workflow::change::LeaseRequest;
 use crate::workflow::change::Release;
 use crate::workflow::guard::Guard;
@@ -251,11 +252,11 @@ pub(super) async fn losses(
     context: &Context<'_>,
     seen: Option<&Observed>,
     current: &Ensemble,
-) -> Result<Vec<(String, String)>, Error> {
+) -> Result<Vec<(String, Text)>, Error> {
     let name = &current.name;
     let is_absent =
         async |secret: &str| Ok::<_, Error>(context.cluster.get::<Secret>(secret).await?.is_none());
-    let create = context.in_namespace(&command!("kubectl zk create {}", name));
+    let create = command!("kubectl zk create {}", name);
     let mut all = Vec::new();
     if seen.is_some_and(|it| !it.sealed.is(&true) && !it.remembered) {
         return Ok(all);
@@ -266,12 +267,12 @@ pub(super) async fn losses(
         } else {
             format!("disk {}", name.claim(id))
         };
-        all.push((format!("{data} is lost"), create.clone()));
+        all.push((format!("{data} is lost"), create.clone().into()));
     }
     if is_absent(&name.identity()).await? {
         all.push((
             format!("the identity in Secret {} is lost", name.identity()),
-            create,
+            create.into(),
         ));
     }
     for &domain in current.security.domains() {
@@ -283,7 +284,7 @@ pub(super) async fn losses(
         {
             all.push((
                 format!("the CA in Secret {ca} is lost"),
-                context.in_namespace(&command!("kubectl zk tls rotate {}", name)),
+                command!("kubectl zk tls rotate {}", name).into(),
             ));
         }
     }

@@ -20,6 +20,7 @@ use crate::plan::unattended::failed_revisions;
 use crate::plan::unattended::has_recovered;
 use crate::plan::unattended::must_revert;
 use crate::plan::unattended::ownership::is_own;
+use crate::text::text;
 use crate::workflow::update;
 use crate::workflow::update::options::UpdateOptions;
 use crate::workflow::update::undo::previous_intent;
@@ -82,12 +83,12 @@ pub(super) async fn decide(
     {
         context
             .ui
-            .warning(&format!("the earlier settings are not restored: {why}"));
+            .warning(&text!("the earlier settings are not restored: {}", why));
         return Ok(false);
     }
     context
         .ui
-        .warning(&format!("restoring the earlier settings: {error}"));
+        .warning(&text!("restoring the earlier settings: {}", error));
     let mut record = stored.clone();
     record.pending = Some(update::aim(&options(flags, &seen, &previous), &previous));
     // This run may have found the update of an earlier one stuck, and have written nothing yet.
@@ -96,7 +97,7 @@ pub(super) async fn decide(
         record.history.begin_release(id);
     }
     record.history.failed_file = Some(record.file.clone());
-    record.history.failed_update = Some((goal.clone(), error.message.clone()));
+    record.history.failed_update = Some((goal.clone(), context.ui.word(error)));
     record.history.failed_revisions = failed_revisions(&seen);
     write_applied_record(context.cluster, name, Some(stored), &record).await?;
     Ok(true)
@@ -159,7 +160,7 @@ pub(super) fn error(seen: &Observed) -> Option<Error> {
                  {reason}"
             ),
         )
-        .hint(format!(
+        .hint(text!(
             "correct the file; to try it again as it is, {}",
             way_to_enforce()
         )),

@@ -33,13 +33,15 @@ use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Observed;
 use crate::ensemble::declaration::Change;
 use crate::ensemble::diff::Naming;
-use crate::ensemble::notation::limiting_force;
+use crate::ensemble::notation::Consent;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
 use crate::flags::dry_run::DryRun;
 use crate::poll;
+use crate::text::Text;
+use crate::text::text;
 
 /// A run needs up to five rounds, and more for each step of another run that it waits for.
 const MAX_ROUNDS: usize = 100;
@@ -169,7 +171,7 @@ impl Run<'_> {
             match Box::pin(self.round()).await {
                 Ok(true) => return Ok(()),
                 Err(error) if self.awaits_dependency(&error) => {
-                    self.context.ui.warning(&format!("{error}; waiting for it"));
+                    self.context.ui.warning(&text!("{}; waiting for it", error));
                     poll::pause(Duration::from_secs(10)).await?;
                 }
                 Err(error) if !Box::pin(self.goes_on_after(&error)).await => return Err(error),
@@ -356,8 +358,12 @@ impl Run<'_> {
         self.check_superseded(&survey)?;
         self.forcible = survey.forcible();
         // Only the flags of an unattended run stay in Git.
-        let suggested = flags.is_unattended().then(|| self.forcible.clone());
-        limiting_force(suggested.unwrap_or_default(), self.proceed(survey, mode)).await
+        let is_limited = flags.is_unattended() && !self.forcible.is_empty();
+        context.ui.reword(|it| {
+            it.limited_force =
+                is_limited.then(|| Consent::limited_force(&self.forcible, it.notation));
+        });
+        self.proceed(survey, mode).await
     }
 
     /// Repairs, checks and acts. Returns whether the run is over.
@@ -484,8 +490,7 @@ impl Run<'_> {
         }
     }
 
-    fn status_command(&self) -> String {
-        self.context
-            .in_namespace(&command!("kubectl zk status {}", self.file.name))
+    fn status_command(&self) -> Text {
+        command!("kubectl zk status {}", self.file.name).into()
     }
 }

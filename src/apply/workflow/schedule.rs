@@ -34,6 +34,7 @@ use crate::manifest::scheduled_backup_record::declared_image;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::inherited_settings_checksum;
 use crate::manifest::scheduled_backup_record::schedule_flags;
+use crate::text::text;
 use crate::workflow::admission::helper_pods;
 
 /// The environment variable with the image of a schedule that declares none.
@@ -88,7 +89,7 @@ pub(crate) async fn changes(
                 "the file has no spec.backup, but CronJob {} stays; declare it again, or end the \
                  backups with {}",
                 name.backup_job(),
-                WeakenSecurity.limited_to(&["backup"])
+                WeakenSecurity.limited_to(&["backup"], context.ui.wording().notation)
             ));
             found.is_kept = true;
             return Ok(found);
@@ -229,7 +230,7 @@ pub(crate) async fn current(
         let text = format!("CronJob {name} has a command or a schedule that no file can declare");
         let hint = command!("kubectl get cronjob {} -o yaml", name)
             .purpose("run `backup --schedule` again; to see the CronJob");
-        Error::new(Kind::Refused, text).hint(context.in_namespace(&hint))
+        Error::new(Kind::Refused, text).hint(hint)
     })?;
     Ok(Some(flags))
 }
@@ -261,9 +262,10 @@ async fn write(
         && let Err(error) =
             Box::pin(helper_pods::check_schedule(context, &schedule, ensemble)).await
     {
-        context.ui.warning(&format!(
-            "CronJob {} stays as it is: {error}; {HELPER_REMEDY}",
-            name.backup_job()
+        context.ui.warning(&text!(
+            "CronJob {} stays as it is: {}; {HELPER_REMEDY}",
+            name.backup_job(),
+            error
         ));
         objects.pop();
         cluster.apply_schedule(&objects).await?;

@@ -46,6 +46,7 @@ use crate::ensemble::settings::servers::REPLICAS;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::error::Error;
 use crate::plan::rolling::update::at_size_of;
+use crate::text::text;
 
 /// How a run reads the file. The default is that of `diff`.
 #[derive(Clone, Copy, Default)]
@@ -122,7 +123,7 @@ async fn keep_grown_disks(
             .await?
             .is_some_and(|it| *asked < it)
     {
-        context.ui.warning(&format!(
+        context.ui.warning(&text!(
             "the disks stay at {present}, because they cannot shrink back to {asked} in place; \
              set `{}`",
             STORAGE.set(present)

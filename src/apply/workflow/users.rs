@@ -53,6 +53,7 @@ use crate::security::predict;
 use crate::security::require_no_lockout;
 use crate::security::require_username;
 use crate::security::run_declared;
+use crate::text::text;
 use crate::workflow::credentials::user_paths;
 use crate::workflow::credentials::user_paths::PathAcls;
 
@@ -70,8 +71,9 @@ pub(crate) async fn changes(
     let acls = roster.read_acls(context).await;
     let knows_acls = acls.is_ok();
     let acls = acls.unwrap_or_else(|error| {
-        context.ui.warning(&format!(
-            "whether the users have their paths is unknown: {error}"
+        context.ui.warning(&text!(
+            "whether the users have their paths is unknown: {}",
+            error
         ));
         PathAcls::new()
     });
@@ -299,7 +301,7 @@ pub(crate) async fn current(
     {
         context
             .ui
-            .warning(&format!("paths of the users may be missing: {error}"));
+            .warning(&text!("paths of the users may be missing: {}", error));
     }
     Ok(users)
 }
@@ -386,7 +388,7 @@ impl<'a> Roster<'a> {
             secrets,
         };
         for user in declaration.users.keys() {
-            roster.check_secret(context, user)?;
+            roster.check_secret(user)?;
         }
         Ok(roster)
     }
@@ -422,10 +424,10 @@ impl<'a> Roster<'a> {
         }
     }
 
-    fn check_secret(&self, context: &Context<'_>, user: &str) -> Result<(), Error> {
+    fn check_secret(&self, user: &str) -> Result<(), Error> {
         let (name, state) = (&self.declaration.ensemble.name, self.password_state(user));
         if !state.owns_secret() && !self.listed.contains(user) {
-            require_username(context, name, user, self.secret(user))?;
+            require_username(name, user, self.secret(user))?;
         }
         let (problem, remedy) = match state.problem() {
             None => return Ok(()),
@@ -437,9 +439,10 @@ impl<'a> Roster<'a> {
             "{remedy} the Secret, and run the same command again"
         ));
         if self.exists(user) {
-            let command = context.in_namespace(&goal(user, UserAction::NewPassword).command(name));
-            return Err(error.hint(format!(
-                "or give the user and its clients a new password: {command}"
+            let command = goal(user, UserAction::NewPassword).command(name);
+            return Err(error.hint(text!(
+                "or give the user and its clients a new password: {}",
+                command
             )));
         }
         predict(&UserAction::Create(None), state)

@@ -22,6 +22,8 @@ use crate::ensemble::observed::external_and_standalone::namespace_of;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::Text;
+use crate::text::text;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
 
@@ -94,7 +96,7 @@ pub(super) async fn find_leader(context: &Context<'_>, seen: &Observed) -> Resul
     }
     leaders
         .pop()
-        .ok_or_else(|| no_leader_error(context, seen, &alone, failed))
+        .ok_or_else(|| no_leader_error(seen, &alone, failed))
 }
 
 fn uid(seen: &Observed) -> Option<String> {
@@ -102,16 +104,11 @@ fn uid(seen: &Observed) -> Option<String> {
     Some(first.owner_uid.as_ref().unwrap_or(&first.uid).clone())
 }
 
-fn no_leader_error(
-    context: &Context<'_>,
-    seen: &Observed,
-    alone: &[ServerId],
-    failed: Option<Error>,
-) -> Error {
+fn no_leader_error(seen: &Observed, alone: &[ServerId], failed: Option<Error>) -> Error {
     let name = &seen.name;
     let begins = format!("cannot back up ensemble {name}");
-    let status = context.in_namespace(&command!("kubectl zk status {}", name));
-    let or_what_is_left = |error: Error| match disk_backup_hint(context, seen) {
+    let status = command!("kubectl zk status {}", name);
+    let or_what_is_left = |error: Error| match disk_backup_hint(seen) {
         Some(hint) => error.hint(hint),
         None => error,
     };
@@ -161,19 +158,22 @@ fn external_leader_error(seen: &Observed, begins: &str) -> Error {
 
 /// Returns a hint for copying a running server's disk. The hint uses `kubectl exec`, which the Role
 /// of `backup` does not allow.
-fn disk_backup_hint(context: &Context<'_>, seen: &Observed) -> Option<String> {
+fn disk_backup_hint(seen: &Observed) -> Option<Text> {
     let name = &seen.name;
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let pod = pods.find(|it| it.running)?;
     if seen.is_third_party() || !pod.name.starts_with(&format!("{name}-server-")) {
-        let command = disk_command(context, name, pod, None);
-        return Some(format!(
-            "to back up the files of one server, which may lack writes that the others have: {command}"
+        let command = disk_command(name, pod, None);
+        return Some(text!(
+            "to back up the files of one server, which may lack writes that the others have: {}",
+            command
         ));
     }
-    let exec = context.in_namespace(&command!("kubectl exec {}", pod.name));
-    let backup = context.in_namespace(&command!("kubectl zk backup {} --from -", name));
-    Some(format!(
-        "only if most of its servers are lost for good, back up the disk of each remaining server, and use the copy with the highest transaction: {exec} -- tar -C /data -cz version-2 | {backup}"
+    let exec = command!("kubectl exec {}", pod.name);
+    let backup = command!("kubectl zk backup {} --from -", name);
+    Some(text!(
+        "only if most of its servers are lost for good, back up the disk of each remaining server, and use the copy with the highest transaction: {} -- tar -C /data -cz version-2 | {}",
+        exec,
+        backup
     ))
 }

@@ -20,6 +20,7 @@ use crate::ensemble::moment::RequestedMoment;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 use crate::view::backup_summary::Source;
 
 impl BackupCapture<'_> {
@@ -93,19 +94,19 @@ impl BackupCapture<'_> {
                     earliest,
                     follows_gap: !with_gap.is_empty(),
                 };
-                let copies = copy_hints(self.context, &seen, with_gap).into_iter();
+                let copies = copy_hints(&seen, with_gap).into_iter();
                 copies.fold(self.refusal(moment, None, why), Error::hint)
             }
-            None => unavailable(self.context, &seen, "no server has usable logs"),
+            None => unavailable(&seen, "no server has usable logs"),
         })
     }
 
     fn refusal(&self, moment: Moment, disk: Option<&BackupSource>, why: TimelineError) -> Error {
-        let (context, path) = (self.context, disk.map(|it| it.path.as_path()));
+        let path = disk.map(|it| it.path.as_path());
         let origin = disk.map_or_else(|| format!("ensemble {}", self.name), BackupSource::name);
         let text = format!("cannot recover the tree before {moment} from {origin}");
         let again = |purpose: &str, zxid: i64| {
-            format!("{purpose}, repeat the command with --before {zxid:#x}")
+            text!("{purpose}, repeat the command with --before {zxid:#x}")
         };
         let hints = match why {
             TimelineError::Read(why) => return why.explain(text, path.unwrap_or(self.folder)),
@@ -113,7 +114,7 @@ impl BackupCapture<'_> {
                 let restore = command!("kubectl zk restore {} --from FILE --path PATH", self.name);
                 vec![
                     again("to save the earliest tree", earliest.zxid),
-                    context.in_namespace(&restore.purpose("for older data, use a backup")),
+                    restore.purpose("for older data, use a backup").into(),
                 ]
             }
             TimelineError::TooLate(last) | TimelineError::NotYet(last) => {
@@ -125,7 +126,7 @@ impl BackupCapture<'_> {
             _ => vec![
                 "name a server's data directory, or one archive of it, with all its \
                  snapshot.* and log.* files; a backup has no logs"
-                    .to_owned(),
+                    .into(),
             ],
         };
         Error {

@@ -24,6 +24,7 @@ use crate::flags::value_parsers::at_least_one;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::account_annotation_flags;
+use crate::text::text;
 
 pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_secs(600);
 
@@ -92,15 +93,20 @@ impl ScheduleFlags {
         if matches!(self.to, Store::Claim(_))
             && (self.endpoint.url.is_some() || self.s3_secret.is_some())
         {
-            let text = format!(
-                "{endpoint} and {secret} need {}",
+            let text = text!(
+                "{} and {} need {}",
+                endpoint,
+                secret,
                 to.set("s3://BUCKET/FOLDER/")
             );
             return Err(Error::new(Kind::Usage, text));
         }
         if self.timeout_seconds() == 0 {
-            let text = format!("with a {timeout} below 1s, every scheduled backup would fail");
-            return Err(Error::new(Kind::Usage, text).hint(format!(
+            let text = text!(
+                "with a {} below 1s, every scheduled backup would fail",
+                timeout
+            );
+            return Err(Error::new(Kind::Usage, text).hint(text!(
                 "give the jobs enough time, for example {}",
                 timeout.set("1h")
             )));

@@ -4,7 +4,7 @@ use std::fmt;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use crate::ensemble::suggestion::ConnectionFlags;
+use crate::text::wording::ConnectionFlags;
 
 /// The connection flags. Each field is named after kubectl's flag.
 #[derive(Clone, Default)]

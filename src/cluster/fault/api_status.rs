@@ -210,7 +210,7 @@ mod tests {
             r#"{"status":"Failure","message":"Apply failed with 1 conflict: conflict with \"one\" using v1: .data.k","reason":"Conflict","details":{"causes":[{"reason":"FieldManagerConflict","message":"conflict with \"one\" using v1","field":".data.k"}]},"code":409}"#,
         );
         assert!(fault.is_conflict());
-        assert!(fault.hints()[0].contains("--force-conflicts"));
+        assert!(fault.hints()[0].shown().contains("--force-conflicts"));
         let Fault::Conflict { owners, .. } = fault else {
             panic!("{fault}")
         };
@@ -230,7 +230,7 @@ mod tests {
             r#"{"status":"Failure","message":"Operation cannot be fulfilled on ConfigMap \"cm\": the UID in the precondition (z) does not match","reason":"Conflict","details":{"name":"cm","kind":"ConfigMap"},"code":409}"#,
         );
         assert!(fault.is_conflict());
-        assert!(fault.hints()[0].contains("run the command again"));
+        assert!(fault.hints()[0].shown().contains("run the command again"));
     }
 
     #[test]

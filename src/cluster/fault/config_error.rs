@@ -1,6 +1,8 @@
 //! Configuration errors, with the messages of kubectl and client-go.
 
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
+use crate::text::text;
 
 use std::path::PathBuf;
 
@@ -90,10 +92,10 @@ fn unknown(kind: &str, name: &str) -> String {
 
 impl BadConfig {
     /// Returns hints for fixing the error.
-    pub(crate) fn hints(&self) -> Vec<String> {
+    pub(crate) fn hints(&self) -> Vec<Text> {
         match self {
             Self::Unknown { kind, known, .. } if !known.is_empty() => {
-                vec![format!(
+                vec![text!(
                     "the kubeconfig has these {kind}s: {}",
                     known.join(", ")
                 )]
@@ -113,7 +115,7 @@ impl BadConfig {
                 vec![hint.in_cluster()]
             }
             Self::Refused(why) if why.contains("without impersonating") => {
-                vec!["also name the user to impersonate: --as".to_owned()]
+                vec!["also name the user to impersonate: --as".into()]
             }
             _ => Vec::new(),
         }

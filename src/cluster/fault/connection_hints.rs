@@ -1,6 +1,7 @@
 //! Selects hints for connection failures by their messages.
 
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
 
 /// Hints for a failed handshake, found by rustls' messages and ours.
 pub(crate) fn tls(detail: &str) -> Option<&'static str> {
@@ -25,7 +26,7 @@ pub(crate) fn tls(detail: &str) -> Option<&'static str> {
 }
 
 /// Returns a hint for a connection that ended before a response.
-pub(crate) fn connection(detail: &str) -> Option<String> {
+pub(crate) fn connection(detail: &str) -> Option<Text> {
     match detail {
         "EOF" => Some(
             command!("kubectl config view --minify")
@@ -36,7 +37,7 @@ pub(crate) fn connection(detail: &str) -> Option<String> {
                 .in_cluster(),
         ),
         "malformed HTTP response" => {
-            Some("the server may require TLS: begin its address with https://".to_owned())
+            Some("the server may require TLS: begin its address with https://".into())
         }
         _ => None,
     }

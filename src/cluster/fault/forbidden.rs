@@ -6,6 +6,7 @@ use std::fmt;
 use crate::ensemble::Permission;
 use crate::ensemble::Quantity;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
 
 /// A 403 response and the request details parsed from its message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,22 +49,22 @@ impl Denied {
     }
 
     /// Returns hints that name the missing permission. [`Denied::role`] shows how to grant it.
-    pub fn hints(&self) -> Vec<String> {
+    pub fn hints(&self) -> Vec<Text> {
         match self.right.is_named() {
             true if self.is_anonymous() => {
                 vec![
                     "the server does not know you: the kubeconfig context has no credentials"
-                        .to_owned(),
+                        .into(),
                 ]
             }
-            true => vec![self.permission_hint()],
+            true => vec![self.permission_hint().into()],
             false => self.terminating_hint().into_iter().collect(),
         }
     }
 
     /// Returns the command with which an administrator grants all permissions of a verb, or `None`
     /// if no permission is missing or the user is anonymous.
-    pub fn role(&self, verb: &str) -> Option<String> {
+    pub fn role(&self, verb: &str) -> Option<Text> {
         let user = self.user.as_deref().unwrap_or("NAME");
         let holder = match user.strip_prefix("system:serviceaccount:") {
             Some(account) => ["serviceaccount", account],
@@ -75,9 +76,8 @@ impl Denied {
             .args(holder)
             .flag("-n", &self.namespace)
             .arg_if(self.namespace.is_none(), "-A");
-        let command = [print, command!("kubectl apply -f -")]
-            .map(|it| it.as_administrator())
-            .join(" | ");
+        let pipe = [print, command!("kubectl apply -f -")].map(|it| it.as_administrator());
+        let command = Text::join(pipe, " | ");
         (self.right.is_named() && !self.is_anonymous()).then_some(command)
     }
 
@@ -96,7 +96,7 @@ impl Denied {
 
     /// Returns a hint if the namespace is terminating, which prevents creating objects (apiserver's
     /// `NamespaceLifecycle`).
-    pub(super) fn terminating_hint(&self) -> Option<String> {
+    pub(super) fn terminating_hint(&self) -> Option<Text> {
         let (_, said) = self.message.split_once("new content in namespace ")?;
         let (namespace, _) = said.split_once(" because it is being terminated")?;
         Some(
@@ -156,7 +156,7 @@ mod tests {
         let denied = Denied::parse(message);
         assert_eq!(denied.to_string(), message);
         let role = denied.role("exec");
-        let said: Vec<String> = denied.hints().into_iter().chain(role).collect();
+        let said: Vec<Text> = denied.hints().into_iter().chain(role).collect();
         assert_eq!(said, expected, "{message}");
     }
 
@@ -194,7 +194,7 @@ mod tests {
             let hints = Denied::parse(&message).hints();
             let expected =
                 format!("this needs the verbs get, create on {resource} in the namespace n");
-            assert_eq!(hints, [expected]);
+            assert_eq!(hints, [expected.as_str()]);
         }
     }
 

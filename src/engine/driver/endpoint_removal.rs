@@ -13,12 +13,14 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::settings::pods::DEFAULT_SHUTDOWN_DELAY;
 use crate::ensemble::settings::pods::SHUTDOWN_DELAY;
 use crate::plan::step::Step;
+use crate::text::Text;
+use crate::text::text;
 
 const RISK: &str = "a connection to a stopping server can hang until the client's timeout";
 
 /// Removes the pods that a step has just deleted. Returns a warning where the user can do something about a failure. Other
 /// failures are ignored: usually the pod is gone already, and the change is safe without this.
-pub(crate) async fn remove(context: &Context<'_>, seen: &Observed, step: &Step) -> Option<String> {
+pub(crate) async fn remove(context: &Context<'_>, seen: &Observed, step: &Step) -> Option<Text> {
     let pods = deleted_pods(seen, step);
     if pods.is_empty() {
         return None;
@@ -26,14 +28,15 @@ pub(crate) async fn remove(context: &Context<'_>, seen: &Observed, step: &Step) 
     if seen.ensemble()?.shutdown_delay_seconds.is_none() {
         let name = &seen.name;
         let update = seen.advice(&SHUTDOWN_DELAY.set(format!("{DEFAULT_SHUTDOWN_DELAY}s")));
-        return Some(format!(
-            "{RISK}, because ensemble {name} has no shutdown delay; to add one with a rolling restart: {update}"
+        return Some(text!(
+            "{RISK}, because ensemble {name} has no shutdown delay; to add one with a rolling restart: {}",
+            update
         ));
     }
     for pod in pods {
         match context.cluster.remove_from_services(pod).await {
             Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
-                return Some(format!(
+                return Some(text!(
                     "{RISK}, because its pod cannot be removed from its Services; this right is missing: patch pods"
                 ));
             }

@@ -64,7 +64,7 @@ impl<'a> DriverPoller<'a> {
     ) -> Result<Option<T>, Error> {
         match found {
             Ok(Some(found)) => Ok(Some(found)),
-            Ok(None) => Err(deleted_error(self.context, self.name)),
+            Ok(None) => Err(deleted_error(self.name)),
             Err(fault) if fault.is_transient() => {
                 state.borrow_mut().last = fault.to_string();
                 Ok(None)

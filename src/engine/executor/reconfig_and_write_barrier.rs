@@ -30,7 +30,7 @@ pub(crate) async fn reconfigure(
             .reconfigure_with(name, &security(seen, via), via, change, by)
             .await
     };
-    send_as_superuser(context, seen, via, ask).await
+    send_as_superuser(seen, via, ask).await
 }
 
 /// Commits a write.
@@ -42,7 +42,7 @@ pub(crate) async fn barrier(
 ) -> Result<StepOutcome, Error> {
     let (cluster, name) = (context.cluster, &seen.name);
     let ask = async |via| cluster.barrier(name, &security(seen, via), via, by).await;
-    send_as_superuser(context, seen, via, ask).await
+    send_as_superuser(seen, via, ask).await
 }
 
 fn security(seen: &Observed, id: ServerId) -> ServerSecurity {
@@ -54,7 +54,6 @@ fn security(seen: &Observed, id: ServerId) -> ServerSecurity {
 /// load a new password only on restart, and the leader trusts the check of the server that received
 /// the request.
 async fn send_as_superuser(
-    context: &Context<'_>,
     seen: &Observed,
     via: ServerId,
     ask: impl AsyncFn(ServerId) -> Result<(), ReconfigError>,
@@ -73,16 +72,11 @@ async fn send_as_superuser(
             Ok(StepOutcome::Unconfirmed(format!("server {via}: {why}")))
         }
         Err(ReconfigError::Password(fault)) => Err(fault.into()),
-        Err(why) => Err(reconfig_error(context, seen, via, &why)),
+        Err(why) => Err(reconfig_error(seen, via, &why)),
     }
 }
 
-fn reconfig_error(
-    context: &Context<'_>,
-    seen: &Observed,
-    via: ServerId,
-    why: &ReconfigError,
-) -> Error {
+fn reconfig_error(seen: &Observed, via: ServerId, why: &ReconfigError) -> Error {
     let name = &seen.name;
     let text = format!("the members of ensemble {name} cannot be changed: server {via}: {why}");
     let mut error = Error::new(Kind::Cluster, text);
@@ -90,7 +84,7 @@ fn reconfig_error(
         error = error.lacking(denied);
     }
     if !why.is_denied() {
-        return error.hint(context.in_namespace(&command!("kubectl zk exec {} conf", name)));
+        return error.hint(command!("kubectl zk exec {} conf", name));
     }
     let secret = name.identity();
     error
@@ -98,7 +92,7 @@ fn reconfig_error(
             "the servers do not accept the password in Secret {secret}: was it recreated? Servers \
              learn a new password only when they restart"
         ))
-        .hint(context.in_namespace(&password_reload_command(seen)))
+        .hint(password_reload_command(seen))
 }
 
 /// Returns a command that makes at least one server load the password. `restart` refuses while

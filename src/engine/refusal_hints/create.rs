@@ -3,7 +3,6 @@
 use crate::cluster::Fault;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::observe::preflight::Preflight;
-use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::drift::restore_labels_command;
@@ -13,25 +12,22 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::create::start_resume_or_refuse::Refusal;
+use crate::text::Text;
+use crate::text::text;
 
 /// A command that prints the UUID of the ensemble in whose bootstrap each disk took part.
 const DISK_OWNER_COLUMNS: &str =
     "NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded";
 
 /// Builds the error for a refusal, with recovery hints.
-pub(crate) fn create_refusal_error(
-    context: &Context<'_>,
-    ensemble: &Ensemble,
-    exists: bool,
-    refusal: Refusal,
-) -> Error {
+pub(crate) fn create_refusal_error(ensemble: &Ensemble, exists: bool, refusal: Refusal) -> Error {
     let name = &ensemble.name;
     let error = Error::new(
         Kind::Refused,
         format!("cannot create ensemble {name}: {refusal}"),
     );
     if refusal.is_about_data() {
-        let error = match lossless_hint(context, name, &refusal) {
+        let error = match lossless_hint(name, &refusal) {
             Some(hint) => error.hint(hint),
             None => error,
         };
@@ -46,28 +42,23 @@ pub(crate) fn create_refusal_error(
                 lost.join(",")
             )
             .purpose("or continue with the data that is left");
-            return error.hint(context.in_namespace(&repair));
+            return error.hint(repair);
         }
-        let delete = context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
+        let delete = command!("kubectl zk delete {} --delete-data", name);
         return error.hint(if exists {
-            format!("or delete all data, permanently: {delete}")
+            text!("or delete all data, permanently: {}", delete)
         } else {
-            "or start over with create --discard-data: all data is lost permanently".to_owned()
+            "or start over with create --discard-data: all data is lost permanently".into()
         });
     }
-    let hint = lost_labels_hint(context, name, exists, &refusal);
+    let hint = lost_labels_hint(name, exists, &refusal);
     hint.into_iter()
-        .fold(with_hints(context, error, name, refusal), Error::hint)
+        .fold(with_hints(error, name, refusal), Error::hint)
 }
 
 /// Says how the ensemble gets its own objects back. No update applies claims or Secrets, and only
 /// they outlive an ensemble.
-fn lost_labels_hint(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    exists: bool,
-    refusal: &Refusal,
-) -> Option<String> {
+fn lost_labels_hint(name: &EnsembleName, exists: bool, refusal: &Refusal) -> Option<Text> {
     let Refusal::Strangers(objects) = refusal else {
         return None;
     };
@@ -78,32 +69,31 @@ fn lost_labels_hint(
     } else {
         exists.then(|| command!("kubectl zk update {} --force-conflicts", name))?
     };
-    Some(context.in_namespace(&command.purpose("or, if it only lost the ensemble's labels")))
+    Some(
+        command
+            .purpose("or, if it only lost the ensemble's labels")
+            .into(),
+    )
 }
 
 /// Returns the recovery hint that loses no data.
-fn lossless_hint(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) -> Option<String> {
+fn lossless_hint(name: &EnsembleName, refusal: &Refusal) -> Option<Text> {
     Some(match refusal {
-        Refusal::OtherSize { voters, .. } => format!(
+        Refusal::OtherSize { voters, .. } => text!(
             "reuse them as they are: {}",
-            context.in_namespace(
-                &command!("kubectl zk create {}", name).flag("--replicas", voters.last())
-            )
+            command!("kubectl zk create {}", name).flag("--replicas", voters.last())
         ),
         Refusal::DisksGone { .. } | Refusal::Unfinished { .. } => {
-            "bring the other disks back, if possible".to_owned()
+            "bring the other disks back, if possible".into()
         }
-        Refusal::Mixed(_) => format!(
+        Refusal::Mixed(_) => text!(
             "see which ensemble each belongs to, and keep them apart: {}",
-            context.in_namespace(&command!(
-                "kubectl get pvc -o custom-columns={}",
-                DISK_OWNER_COLUMNS
-            ))
+            command!("kubectl get pvc -o custom-columns={}", DISK_OWNER_COLUMNS)
         ),
         Refusal::IdentityGone => {
-            format!("bring Secret {} back, if possible", name.identity())
+            text!("bring Secret {} back, if possible", name.identity())
         }
-        Refusal::Ephemeral(_) => format!("to reuse them with their data, omit {EPHEMERAL}"),
+        Refusal::Ephemeral(_) => text!("to reuse them with their data, omit {}", EPHEMERAL),
         Refusal::Strangers(_)
         | Refusal::ByHand(_)
         | Refusal::Rivals(_)
@@ -115,7 +105,6 @@ fn lossless_hint(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) 
 
 /// Builds the error for unrelated objects that block `verb`.
 pub(crate) fn conflicting_objects_error(
-    context: &Context<'_>,
     verb: &str,
     ensemble: &Ensemble,
     refusal: Refusal,
@@ -125,44 +114,39 @@ pub(crate) fn conflicting_objects_error(
         Kind::Refused,
         format!("cannot {verb} ensemble {name}: {refusal}"),
     );
-    let hint = lost_labels_hint(context, name, true, &refusal);
+    let hint = lost_labels_hint(name, true, &refusal);
     hint.into_iter()
-        .fold(with_hints(context, error, name, refusal), Error::hint)
+        .fold(with_hints(error, name, refusal), Error::hint)
 }
 
-fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal: Refusal) -> Error {
+fn with_hints(error: Error, name: &EnsembleName, refusal: Refusal) -> Error {
     match refusal {
         Refusal::Different(differences) => differences.iter().fold(error, |error, difference| {
             error.hint(format!("{difference}{}", verb_for(&difference.field)))
         }),
         Refusal::Restoring => {
-            let restore =
-                context.in_namespace(&command!("kubectl zk restore {} --from FILE", name));
+            let restore = command!("kubectl zk restore {} --from FILE", name);
             let pod = command!("kubectl delete pod {}-restore --ignore-not-found", name);
             let delete = command!("kubectl zk delete {} --delete-data", name);
-            let [pod, delete] = [pod, delete].map(|it| context.in_namespace(&it));
+            let [pod, delete] = [pod, delete].map(Text::from);
             error
-                .hint(format!("finish that first: {restore}"))
-                .hint(format!("or give it up: {pod} && {delete}"))
+                .hint(text!("finish that first: {}", restore))
+                .hint(text!("or give it up: {} && {}", pod, delete))
         }
         Refusal::Rivals(_) => error.hint("choose another namespace, or remove the Service"),
-        Refusal::ByHand(_) => error
-            .hint(context.in_namespace(&command!("kubectl zk status {}", name)))
-            .hint(
-                "choose another namespace: in this one, its Services may also select the pods of \
+        Refusal::ByHand(_) => error.hint(command!("kubectl zk status {}", name)).hint(
+            "choose another namespace: in this one, its Services may also select the pods of \
                  any other ensemble",
-            ),
-        Refusal::Strangers(things) => error.hint(format!(
-            "choose another name, or see what it belongs to before you delete it: {}",
-            context.in_namespace(
-                &command!("kubectl get")
-                    .args(kubectl_references(&things))
-                    .args(["--show-labels"])
-            )
-        )),
-        Refusal::Unreadable(_) => error.hint(
-            context.in_namespace(&command!("kubectl get configmap {} -o yaml", name.intent())),
         ),
+        Refusal::Strangers(things) => error.hint(text!(
+            "choose another name, or see what it belongs to before you delete it: {}",
+            command!("kubectl get")
+                .args(kubectl_references(&things))
+                .args(["--show-labels"])
+        )),
+        Refusal::Unreadable(_) => {
+            error.hint(command!("kubectl get configmap {} -o yaml", name.intent()))
+        }
         _ => error,
     }
 }
@@ -178,7 +162,6 @@ fn kubectl_references(things: &[String]) -> impl Iterator<Item = String> {
 /// Builds the error for a partial creation: a quota or policy rejected an object, or the API server
 /// was unreachable.
 pub(crate) fn partial_creation_error(
-    context: &Context<'_>,
     preflight: &Preflight,
     fault: Fault,
     apply_options: ApplyOptions<'_>,
@@ -196,30 +179,26 @@ pub(crate) fn partial_creation_error(
     }
     if let Some(quota) = error_cause_extraction::quota_name(&said) {
         let describe = command!("kubectl describe resourcequota {}", quota);
-        error = error.hint(context.in_namespace(&describe));
+        error = error.hint(describe);
     }
     let founded = preflight.existing.is_bootstrapped();
-    with_leftover_hints(context, &preflight.ensemble.name, founded, error)
+    with_leftover_hints(&preflight.ensemble.name, founded, error)
 }
 
 /// Adds hints about the objects left by a failed creation. Never suggests deleting an ensemble that
 /// has data.
-pub(crate) fn with_leftover_hints(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    founded: bool,
-    error: Error,
-) -> Error {
+pub(crate) fn with_leftover_hints(name: &EnsembleName, founded: bool, error: Error) -> Error {
     let again = "once the cause is fixed, run the same command again";
     if founded {
         return error.hint(format!("the disks are kept; {again}"));
     }
     // A quorum may have formed unobserved, so the disks are retained.
-    let delete = context.in_namespace(&command!("kubectl zk delete {}", name));
+    let delete = command!("kubectl zk delete {}", name);
     error
         .hint(format!("what was created is kept; {again}"))
-        .hint(format!(
-            "or delete it, as no quorum of it was seen yet; disks and identity are kept: {delete}"
+        .hint(text!(
+            "or delete it, as no quorum of it was seen yet; disks and identity are kept: {}",
+            delete
         ))
 }
 

@@ -11,6 +11,8 @@ use serde_json::json;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::security::QUORUM_PORTS;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
+use crate::text::text;
 
 /// The source of an adoption. Its server ids are plain numbers, because they may start at 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -186,7 +188,7 @@ impl Owner {
     }
 
     /// Says how to keep the resource's deletion from hanging or deleting the disks.
-    pub(crate) fn deletion_advice(&self, namespace: &str) -> String {
+    pub(crate) fn deletion_advice(&self) -> Text {
         if *self == Self::pravega(&self.name) {
             let patch = json!({
                 "metadata": {"finalizers": null},
@@ -194,9 +196,9 @@ impl Owner {
             });
             command!("kubectl patch {} --type merge -p {}", self, patch)
                 .purpose("first keep its disks")
-                .in_namespace(namespace)
+                .into()
         } else {
-            format!("first make sure that no finalizer of {self} deletes its disks")
+            text!("first make sure that no finalizer of {self} deletes its disks")
         }
     }
 }

@@ -6,6 +6,8 @@ use crate::ensemble::intent::warnings::ineffective_login;
 use crate::ensemble::settings::access::REQUIRE_AUTH;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::ensemble::settings::servers::CONFIG;
+use crate::text::Text;
+use crate::text::text;
 
 const ENFORCES: &str = "enforce.auth.enabled";
 
@@ -75,7 +77,7 @@ fn enforces_no_scheme(settings: &Ensemble) -> bool {
 }
 
 /// Refuses a harmful value in `new`, unless `old` has it already.
-pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
+pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), Text> {
     for (key, is_harmful, why) in RULES {
         if let Some(value) = new.property(key)
             && is_harmful(value)
@@ -83,38 +85,39 @@ pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
         {
             let instead = match key {
                 "enforce.auth.schemes" if value.trim() == "x509" => {
-                    format!("; use {}", REQUIRE_AUTH.set("x509"))
+                    text!("; use {}", REQUIRE_AUTH.set("x509"))
                 }
                 "sessionRequireClientSASLAuth" | "enforce.auth.schemes" => {
-                    format!("; use {}", REQUIRE_AUTH.set("sasl"))
+                    text!("; use {}", REQUIRE_AUTH.set("sasl"))
                 }
-                _ => String::new(),
+                _ => Text::default(),
             };
-            return Err(format!("{key}={value} cannot be set: {why}{instead}"));
+            return Err(text!("{key}={value} cannot be set: {why}{}", instead));
         }
     }
     if let Some(why) = ineffective_login(|key| new.property(key))
         && ineffective_login(|key| old.property(key)).is_none()
     {
-        return Err(format!("{why}, with {REQUIRE_AUTH}"));
+        return Err(text!("{why}, with {}", REQUIRE_AUTH));
     }
     if enforces_no_scheme(new) && !enforces_no_scheme(old) {
         let cure = if old.config.get(ENFORCES).is_some_and(|it| is_true(it)) {
-            format!("remove it too, with {}", CONFIG.remove_entry(ENFORCES))
+            text!("remove it too, with {}", CONFIG.remove_entry(ENFORCES))
         } else {
-            format!(
+            text!(
                 "omit it, and to require a login, use {}",
                 REQUIRE_AUTH.set("sasl")
             )
         };
-        return Err(format!(
-            "{ENFORCES} cannot be set without a scheme: no server would start; {cure}"
+        return Err(text!(
+            "{ENFORCES} cannot be set without a scheme: no server would start; {}",
+            cure
         ));
     }
     for key in [INIT_LIMIT, "syncLimit"] {
         let time = new.time_of(key);
         if i32::try_from(time.as_millis()).is_err() && time != old.time_of(key) {
-            return Err(format!(
+            return Err(text!(
                 "{key} times tickTime cannot exceed {} ms: ZooKeeper's product would overflow, and \
                  no follower could join; both limits count ticks, not milliseconds",
                 i32::MAX
@@ -123,9 +126,10 @@ pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
     }
     let size = annotation_bytes(new);
     if MAX_ANNOTATION_BYTES.max(annotation_bytes(old)) < size {
-        return Err(format!(
+        return Err(text!(
             "the settings have {size} bytes, and a claim's annotations can hold \
-             {MAX_ANNOTATION_BYTES}: put long values into a ConfigMap, and refer to it in {POD_TEMPLATE}"
+             {MAX_ANNOTATION_BYTES}: put long values into a ConfigMap, and refer to it in {}",
+            POD_TEMPLATE
         ));
     }
     Ok(())

@@ -2,6 +2,8 @@
 //! last occurrence of a flag wins, and `zkEnv.sh` puts `--heap` first.
 
 use crate::ensemble::notation::Name;
+use crate::text::Text;
+use crate::text::text;
 
 const MAX_HEAP_FLAGS: [&str; 2] = ["-Xmx", "-XX:MaxHeapSize="];
 const INITIAL_HEAP_FLAGS: [&str; 2] = ["-Xms", "-XX:InitialHeapSize="];
@@ -20,45 +22,32 @@ const RAM_RATIO_FLAGS: [&str; 4] = [
 /// The smallest heap that the JVM accepts, in MiB.
 const MIN_HEAP_MIB: i128 = 2;
 
-/// A heap flag with which a server would fail to start or run out of memory.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{} {flag}: {why}", Name::of("jvm-flags"))]
-pub(crate) struct InvalidHeapFlag {
-    /// The flag as given.
-    pub(crate) flag: String,
-    /// The reason for rejecting the flag.
-    pub(crate) why: String,
-}
-
 /// Validates the heap flags. `heap` is the size that applies without a flag, and `limit` the
 /// largest that fits, both in MiB.
 ///
 /// # Errors
-/// Returns the first invalid flag.
-pub(crate) fn check(flags: &str, heap: i128, limit: i128) -> Result<(), InvalidHeapFlag> {
+/// Names the first flag with which a server would fail to start or run out of memory.
+pub(crate) fn check(flags: &str, heap: i128, limit: i128) -> Result<(), Text> {
     let mut most = heap;
     for (names, is_most) in [(MAX_HEAP_FLAGS, true), (INITIAL_HEAP_FLAGS, false)] {
         let Some((flag, size)) = last_size_flag(flags, names) else {
             continue;
         };
-        let unfit = |why: String| {
-            let flag = flag.to_owned();
-            Err(InvalidHeapFlag { flag, why })
-        };
+        let unfit = |why: Text| Err(text!("{} {flag}: {}", Name::of("jvm-flags"), why));
         match size {
-            None => return unfit("is no size: use 512m, for example".to_owned()),
+            None => return unfit("is no size: use 512m, for example".into()),
             Some(size) if limit < size => {
-                return unfit(format!(
+                return unfit(text!(
                     "leaves too little memory for the JVM itself: at most {limit}m of {} can be heap",
                     Name::of("memory")
                 ));
             }
             Some(size) if is_most && size < MIN_HEAP_MIB => {
-                return unfit("is too small".to_owned());
+                return unfit("is too small".into());
             }
             Some(size) if is_most => most = size,
             Some(size) if most < size => {
-                return unfit(format!("is more than the heap may be, {most}m"));
+                return unfit(text!("is more than the heap may be, {most}m"));
             }
             Some(_) => {}
         }
@@ -176,7 +165,7 @@ mod tests {
             ("-Xmx0", "-Xmx0", "is too small"),
             ("-Xmx", "-Xmx", "is no size: use 512m, for example"),
         ] {
-            let said = check(flags, 600, 900).unwrap_err().to_string();
+            let said = check(flags, 600, 900).unwrap_err().shown();
             assert_eq!(said, format!("--jvm-flags {flag}: {why}"));
         }
     }

@@ -13,6 +13,8 @@ use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::HEAP;
 use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::ensemble::settings::servers::LOG_LEVEL;
+use crate::text::Text;
+use crate::text::text;
 
 /// The keys that decide how long servers and sessions wait.
 pub(crate) const TIMING_KEYS: [&str; 5] = [
@@ -33,14 +35,14 @@ const MIN_SERVER_TIMEOUT: Duration = Duration::from_millis(200);
 const MIN_SESSION_MILLIS: u64 = 1000;
 
 /// Refuses what `new` has, unless `old` has it already.
-pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
+pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), Text> {
     let known = find(old);
     let added = find(new).into_iter().find(|it| !known.contains(it));
     added.map_or(Ok(()), Err)
 }
 
 /// Describes each such setting, and what to do instead.
-pub(super) fn find(settings: &Ensemble) -> Vec<String> {
+pub(super) fn find(settings: &Ensemble) -> Vec<Text> {
     let properties = settings.jvm_flags.split_whitespace().filter_map(|flag| {
         let property = flag.strip_prefix("-Dzookeeper.")?;
         Some(property.split_once('=').unwrap_or((property, "")))
@@ -68,12 +70,16 @@ pub(super) fn find(settings: &Ensemble) -> Vec<String> {
             .keys()
             .filter_map(|key| foreign_spelling(key)),
     );
+    let mut all: Vec<Text> = all.into_iter().map(Text::from).collect();
     all.extend(properties.filter_map(|(key, value)| ignored_property(settings, key, value)));
     all.extend(heap::ineffective_flags(&settings.jvm_flags).map(|flag| {
-        format!("{flag} has no effect, because the servers are started with -Xmx: use {HEAP}")
+        text!(
+            "{flag} has no effect, because the servers are started with -Xmx: use {}",
+            HEAP
+        )
     }));
     all.extend(overridden_heap(settings));
-    all.extend(settings.timing_problem());
+    all.extend(settings.timing_problem().map(Text::from));
     all
 }
 
@@ -161,11 +167,11 @@ fn lost_properties(flags: &str) -> Vec<String> {
     properties.iter().filter_map(problem).collect()
 }
 
-fn ignored_property(settings: &Ensemble, key: &str, value: &str) -> Option<String> {
+fn ignored_property(settings: &Ensemble, key: &str, value: &str) -> Option<Text> {
     let flag = format!("-Dzookeeper.{key} has no effect");
     if ["console.threshold", "root.logger"].contains(&key) && !settings.jvm_flags.contains(OWN_FILE)
     {
-        return Some(format!("{flag}: use {LOG_LEVEL}"));
+        return Some(text!("{flag}: use {}", LOG_LEVEL));
     }
     let is_of_file = keys::FILE_ONLY_KEYS.split_whitespace().any(|it| it == key)
         || key.starts_with("metricsProvider.");
@@ -174,20 +180,23 @@ fn ignored_property(settings: &Ensemble, key: &str, value: &str) -> Option<Strin
         Some(other) if other != value => "zoo.cfg overrides it",
         _ => return None,
     };
-    Some(format!(
-        "{flag}, because {why}: remove it from {JVM_FLAGS}, and set {key} with {CONFIG}"
+    Some(text!(
+        "{flag}, because {why}: remove it from {}, and set {key} with {}",
+        JVM_FLAGS,
+        CONFIG
     ))
 }
 
-fn overridden_heap(settings: &Ensemble) -> Option<String> {
+fn overridden_heap(settings: &Ensemble) -> Option<Text> {
     let (asked, used) = (
         settings.heap.as_ref()?,
         heap::max_from_flags(&settings.jvm_flags)?,
     );
     (asked.mebibytes() != used).then(|| {
-        format!(
-            "{} has no effect, because {JVM_FLAGS} sets a heap of {used}Mi: remove one of the two",
-            HEAP.set(asked)
+        text!(
+            "{} has no effect, because {} sets a heap of {used}Mi: remove one of the two",
+            HEAP.set(asked),
+            JVM_FLAGS
         )
     })
 }

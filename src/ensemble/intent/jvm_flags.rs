@@ -3,6 +3,8 @@
 use crate::ensemble::redact;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::ensemble::settings::servers::JVM_FLAGS;
+use crate::text::Text;
+use crate::text::text;
 
 /// The options of the `java` launcher that take their value from the next word.
 const TAKE_NEXT_WORD: [&str; 14] = [
@@ -26,36 +28,40 @@ const TAKE_NEXT_WORD: [&str; 14] = [
 ///
 /// # Errors
 /// The first word that would keep a server from starting, or that Java would misread.
-pub(crate) fn check(flags: &str) -> Result<(), String> {
+pub(crate) fn check(flags: &str) -> Result<(), Text> {
     let mut words = flags.split([' ', '\t', '\n']).filter(|it| !it.is_empty());
     while let Some(word) = words.next() {
         let problem = if TAKE_NEXT_WORD.contains(&word) {
             let value = words.next().filter(|it| !it.starts_with('-'));
             value
                 .is_none()
-                .then(|| "this option needs a value after it".to_owned())
+                .then(|| "this option needs a value after it".into())
         } else {
             problem(word)
         };
         if let Some(problem) = problem {
-            return Err(format!("{JVM_FLAGS} {}: {problem}", redact::flags(word)));
+            return Err(text!("{} {}: {}", JVM_FLAGS, redact::flags(word), problem));
         }
     }
     Ok(())
 }
 
-fn problem(word: &str) -> Option<String> {
+fn problem(word: &str) -> Option<Text> {
     if let Some(c) = word.chars().find(|c| c.is_whitespace() || c.is_control()) {
-        return Some(format!(
-            "it contains the invisible character U+{:04X}; separate flags with plain spaces",
-            u32::from(c)
-        ));
+        return Some(
+            format!(
+                "it contains the invisible character U+{:04X}; separate flags with plain spaces",
+                u32::from(c)
+            )
+            .into(),
+        );
     }
     let value = word.split_once('=').map_or("", |(_, value)| value);
     let is_unclosed = |quote| value.starts_with(quote) && value.matches(quote).count() == 1;
     if is_unclosed('"') || is_unclosed('\'') {
-        return Some(format!(
-            "flags are split at every space, even between quotes; put this flag into a Java argument file, mount it with {POD_TEMPLATE}, and pass @FILE"
+        return Some(text!(
+            "flags are split at every space, even between quotes; put this flag into a Java argument file, mount it with {}, and pass @FILE",
+            POD_TEMPLATE
         ));
     }
     if !word.starts_with(['-', '@']) {
@@ -63,14 +69,14 @@ fn problem(word: &str) -> Option<String> {
             .trim_matches(['"', '\''])
             .trim_start_matches(['-', '–', '—', '−', '‑']);
         return Some(if bare.starts_with(['D', 'X']) {
-            format!(
+            text!(
                 "a flag must begin with a plain hyphen; did you mean -{}?",
                 redact::flags(bare)
             )
         } else {
             "Java would take this word for the class to run; begin every flag with a hyphen, and \
              use no space within a flag"
-                .to_owned()
+                .into()
         });
     }
     let size = word.strip_prefix("-Djute.maxbuffer=")?;
@@ -81,11 +87,13 @@ fn problem(word: &str) -> Option<String> {
         Some(hex) => i32::from_str_radix(hex, 16),
         None => size.parse(),
     };
-    (!bytes.is_ok_and(i32::is_positive)).then(|| {
-        "ZooKeeper needs a number of bytes below 2 GiB, without a unit; for 4 MiB, use \
+    (!bytes.is_ok_and(i32::is_positive))
+        .then(|| {
+            "ZooKeeper needs a number of bytes below 2 GiB, without a unit; for 4 MiB, use \
          -Djute.maxbuffer=4194304"
-            .to_owned()
-    })
+                .to_owned()
+        })
+        .map(Text::from)
 }
 
 /// Joins two lists of flags, without the inherited system properties that `given` sets too.

@@ -3,7 +3,9 @@
 pub(crate) mod references;
 
 use crate::ensemble::notation::Name;
-use crate::ensemble::notation::Notation;
+use crate::text::Text;
+use crate::text::ToText;
+use crate::text::text;
 
 use serde::Deserialize;
 use serde::Serialize;
@@ -94,23 +96,36 @@ const RESERVED_VOLUMES: [(&str, &str); 6] = [
 pub(crate) struct PodTemplate(Value);
 
 /// An error from validating a pod template.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum InvalidTemplate {
     /// The document has neither `metadata` nor `spec`.
-    #[error("a pod template has the fields metadata and spec, as in a Deployment")]
     Form,
     /// A list element, such as a container or volume, lacks its merge key.
-    #[error("every element of {0} needs a {1}")]
     Unnamed(String, &'static str),
     /// The field cannot be set.
-    #[error("{0} cannot be set in a pod template{1}")]
-    Fixed(String, String),
+    Fixed(String, Text),
     /// A mount path is not absolute and normalised, so Kubernetes would resolve it to another path.
-    #[error("{0:?} is no full path: it must begin with / and have no empty, . or .. part")]
     Path(String),
     /// The name or path is reserved for the server.
-    #[error("{0} {1:?} is the server's own")]
     Own(&'static str, String),
+}
+
+impl ToText for InvalidTemplate {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::Form => {
+                text!("a pod template has the fields metadata and spec, as in a Deployment")
+            }
+            Self::Unnamed(list, key) => text!("every element of {list} needs a {key}"),
+            Self::Fixed(path, instead) => {
+                text!("{path} cannot be set in a pod template{}", instead)
+            }
+            Self::Path(path) => text!(
+                "{path:?} is no full path: it must begin with / and have no empty, . or .. part"
+            ),
+            Self::Own(kind, name) => text!("{kind} {name:?} is the server's own"),
+        }
+    }
 }
 
 impl PodTemplate {
@@ -271,20 +286,16 @@ impl Problems {
             }
             return;
         }
-        let names: Vec<String> = FIELDS_WITH_FLAGS
+        let names: Vec<Name> = FIELDS_WITH_FLAGS
             .iter()
             .filter(|(it, _)| path == *it || path.starts_with(&format!("{it}.")))
-            .map(|(_, name)| name.to_string())
+            .map(|(_, name)| *name)
             .collect();
-        let place = if Notation::is_declarative() {
-            " beside podTemplate, not inside it"
-        } else {
-            ""
-        };
+        let place = Text::flags_or_file("", " beside podTemplate, not inside it");
         let flag = match &names[..] {
-            [] => String::new(),
-            [name] => format!("; use {name}{place}"),
-            [others @ .., last] => format!("; use {} or {last}{place}", others.join(", ")),
+            [] => Text::default(),
+            [name] => text!("; use {}{}", name, place),
+            [others @ .., last] => text!("; use {} or {}{}", Text::join(others, ", "), last, place),
         };
         self.0.push(InvalidTemplate::Fixed(path.to_owned(), flag));
     }

@@ -13,43 +13,37 @@ use crate::ensemble::intent::setting::keys::PORT_KEYS;
 use crate::ensemble::intent::setting::keys::PREREQUISITES;
 use crate::ensemble::intent::setting::keys::PROVIDER_PREFIXES;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
-use crate::ensemble::notation::Notation;
+use crate::ensemble::notation::Name;
 use crate::ensemble::redact::REDACTED;
 use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::security::RESERVED_PORTS;
 use crate::ensemble::settings::servers::JVM_FLAGS;
+use crate::text::Text;
+use crate::text::ToText;
+use crate::text::text;
 use strsim::osa_distance;
 
 /// An error from validating a setting. The message suggests an alternative.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum InvalidSetting {
     /// Not of the form KEY=VALUE.
-    #[error("{0:?} is not a setting: KEY=VALUE, on one line")]
     Form(String),
     /// The key is fixed.
-    #[error("{key} cannot be set: {instead}")]
     Fixed {
         /// The key that was given.
         key: String,
         /// The reason, and the alternative.
-        instead: &'static str,
+        instead: Text,
     },
     /// The key is set twice, to different values.
-    #[error("{0} is set twice, to different values")]
     Twice(String),
     /// A password would be stored in plain text.
-    #[error(
-        "{0} would be readable in a ConfigMap, and there is no way yet to pass a password to the servers"
-    )]
     Secret(String),
     /// The whitelist omits four-letter words that the plugin needs.
-    #[error("4lw.commands.whitelist must include {}: without them it is unknown which servers are in sync, and nothing can be changed safely", .0.join(", "))]
     Words(Vec<&'static str>),
     /// The value has a character that cannot be seen.
-    #[error("{0}")]
     Invisible(String),
     /// The value is invalid for the key.
-    #[error("{key} must be {wanted}, not {value:?}")]
     Value {
         /// The key.
         key: String,
@@ -59,18 +53,41 @@ pub(crate) enum InvalidSetting {
         wanted: String,
     },
     /// The setting requires another one that is not set.
-    #[error("{0} needs {1}, which is not set")]
     Alone(&'static str, &'static str),
     /// Two valid settings conflict, so no server would start.
-    #[error("{0}: no server would start")]
     Together(String),
     /// The key works only as a system property, not in `zoo.cfg`.
-    #[error("ZooKeeper reads {0} only as a system property: use {flags}",
- flags = JVM_FLAGS.set(format!("-D{}=VALUE", .0)))]
     Property(String),
     /// The key is a likely misspelling of a known key.
-    #[error("ZooKeeper has no setting {0}, did you mean {1}?")]
     Misspelt(String, &'static str),
+}
+
+impl ToText for InvalidSetting {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::Form(line) => text!("{line:?} is not a setting: KEY=VALUE, on one line"),
+            Self::Fixed { key, instead } => text!("{key} cannot be set: {}", instead),
+            Self::Twice(key) => text!("{key} is set twice, to different values"),
+            Self::Secret(key) => text!(
+                "{key} would be readable in a ConfigMap, and there is no way yet to pass a password to the servers"
+            ),
+            Self::Words(words) => text!(
+                "4lw.commands.whitelist must include {}: without them it is unknown which servers are in sync, and nothing can be changed safely",
+                words.join(", ")
+            ),
+            Self::Invisible(why) => text!("{why}"),
+            Self::Value { key, value, wanted } => text!("{key} must be {wanted}, not {value:?}"),
+            Self::Alone(key, needed) => text!("{key} needs {needed}, which is not set"),
+            Self::Together(conflict) => text!("{conflict}: no server would start"),
+            Self::Property(key) => text!(
+                "ZooKeeper reads {key} only as a system property: use {}",
+                JVM_FLAGS.set(format!("-D{key}=VALUE"))
+            ),
+            Self::Misspelt(key, known) => {
+                text!("ZooKeeper has no setting {key}, did you mean {known}?")
+            }
+        }
+    }
 }
 
 /// Parses and validates `KEY=VALUE` lines, and leaves out those that only repeat a fixed value.
@@ -163,21 +180,23 @@ pub(super) fn invisible_character(name: &str, value: &str) -> Option<String> {
 }
 
 /// Checks that a new setting has only characters that reach the server unchanged.
-pub(crate) fn check_characters(key: &str, value: &str) -> Result<(), String> {
+pub(crate) fn check_characters(key: &str, value: &str) -> Result<(), Text> {
     if let Some(c) = key.chars().find(|c| !c.is_ascii() || *c == '=') {
         return Err(format!(
-            "the key {key:?} contains the character U+{:04X}, which no key can have; remove it, or type the key again",
+            "the key {key:?} contains the character U+{:04X}, which no key can have; remove it, \
+             or type the key again",
             u32::from(c)
-        ));
+        )
+        .into());
     }
     if value == REDACTED {
-        return Err(format!(
+        return Err(text!(
             "{key} has the placeholder {REDACTED}; replace it with the value, which `export` prints"
         ));
     }
     // `QuorumPeerConfig.editStaticConfig` writes values back without escapes, and fails when it next loads the file.
     if value.contains(r"\u") {
-        return Err(format!(
+        return Err(text!(
             "the value of {key} contains \\u, which ZooKeeper misreads after it has rewritten zoo.cfg; write the character itself in place of an escape, or use {}",
             JVM_FLAGS.set("-Dzookeeper.KEY=VALUE")
         ));
@@ -198,7 +217,7 @@ pub(crate) fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
         {
             return Err(InvalidSetting::Fixed {
                 key: format!("zookeeper.{key}"),
-                instead,
+                instead: instead.into(),
             });
         }
         check_value(key, value)?;
@@ -324,11 +343,16 @@ fn check_key(key: &str) -> Result<(), InvalidSetting> {
         .iter()
         .any(|prefix| bare.starts_with(prefix));
     let instead = match fixed {
-        Some((key, instead)) => Some(keys::reason_in_file(key).unwrap_or(instead)),
-        None if Notation::is_declarative() => {
-            membership.then_some("the members are changed by reconfiguration; see replicas")
-        }
-        None => membership.then_some("the members are changed by reconfiguration; see --replicas"),
+        Some((key, instead)) => Some(Text::flags_or_file(
+            instead,
+            keys::reason_in_file(key).unwrap_or(instead),
+        )),
+        None => membership.then(|| {
+            text!(
+                "the members are changed by reconfiguration; see {}",
+                Name::of("replicas")
+            )
+        }),
     };
     if let Some(instead) = instead {
         return Err(InvalidSetting::Fixed {

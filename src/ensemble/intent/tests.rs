@@ -51,10 +51,7 @@ fn heap_against_memory() {
     };
     assert!(desired("900Mi", "1000Mi").validate().is_ok());
     assert_eq!(
-        desired("901Mi", "1000Mi")
-            .validate()
-            .unwrap_err()
-            .to_string(),
+        desired("901Mi", "1000Mi").validate().unwrap_err().to_text(),
         "a heap of 901Mi leaves too little of 1000Mi of memory for the JVM itself: at most 900Mi"
     );
     assert!(desired("64Mi", "127Mi").validate().is_err());

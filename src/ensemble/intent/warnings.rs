@@ -22,6 +22,8 @@ use crate::ensemble::settings::servers::EPHEMERAL;
 use crate::ensemble::settings::servers::JVM_FLAGS;
 use crate::ensemble::settings::servers::LOG_LEVEL;
 use crate::ensemble::znode_path::is_below;
+use crate::text::Text;
+use crate::text::text;
 
 /// Says so if the servers' settings require a login of a scheme that refuses nobody.
 pub(crate) fn ineffective_login<'a>(property: impl Fn(&str) -> Option<&'a str>) -> Option<String> {
@@ -43,16 +45,17 @@ pub(crate) fn ineffective_login<'a>(property: impl Fn(&str) -> Option<&'a str>) 
 }
 
 impl Ensemble {
-    pub(crate) fn warnings(&self) -> Vec<String> {
+    pub(crate) fn warnings(&self) -> Vec<Text> {
         let size = self.replicas.even_size_warning().into_iter();
         let certificates = self.security.requires_own_sasl().then(|| {
             "besides a login of your JAAS file, a client certificate of `tls client` \
              also admits a client, because the plugin logs in with one"
-                .to_owned()
+                .into()
         });
-        size.chain(self.setting_warnings())
+        size.map(Text::from)
+            .chain(self.setting_warnings())
             .chain(certificates)
-            .chain(self.vulnerabilities())
+            .chain(self.vulnerabilities().map(Text::from))
             .collect()
     }
 
@@ -61,12 +64,13 @@ impl Ensemble {
     }
 
     /// Returns the warnings for which `check` has no rule of their own.
-    pub(crate) fn setting_warnings(&self) -> Vec<String> {
+    pub(crate) fn setting_warnings(&self) -> Vec<Text> {
         let mut advice = Vec::new();
         if self.is_ephemeral() {
-            advice.push(format!(
-                "{EPHEMERAL} keeps the data in the pods: if all of them are lost at once, the \
-                 data is gone, and only a new ensemble can take its place"
+            advice.push(text!(
+                "{} keeps the data in the pods: if all of them are lost at once, the \
+                 data is gone, and only a new ensemble can take its place",
+                EPHEMERAL
             ));
         }
         let restricts_clients = self.admitted_clients().is_some_and(|it| !it.is_empty());
@@ -74,22 +78,23 @@ impl Ensemble {
             && restricts_clients
             && !(self.names_address_ranges() && self.keeps_client_addresses())
         {
-            advice.push(format!(
-                "the NetworkPolicy may keep out the clients of the {:?} Service: it needs \
-                 their address ranges in {ALLOW_FROM}, and {}",
-                self.service.kind,
+            let kind = &self.service.kind;
+            advice.push(text!(
+                "the NetworkPolicy may keep out the clients of the {kind:?} Service: it needs \
+                 their address ranges in {}, and {}",
+                ALLOW_FROM,
                 EXTERNAL_TRAFFIC_POLICY.set("Local")
             ));
         }
         if image::is_incompatible(&self.image) {
-            advice.push(format!(
+            advice.push(text!(
                 "{} is not configured in the way of the official image, and its servers may not \
                  start: use {DEFAULT_IMAGE}",
                 self.image
             ));
         }
         if image::is_unpinned(&self.image) {
-            advice.push(format!(
+            advice.push(text!(
                 "the image {} can be another release tomorrow, and a server that restarts would \
                  run it: name a release, as in {DEFAULT_IMAGE}",
                 self.image
@@ -99,7 +104,7 @@ impl Ensemble {
             && version < Version(3, 8, 5)
             && self.security.tls.is_on()
         {
-            advice.push(format!(
+            advice.push(text!(
                 "ZooKeeper {version} lacks client.certReload, so a new certificate or CA of the \
                  client port may take effect only after a restart: use {}",
                 advisories::first_fixed(version)
@@ -107,13 +112,13 @@ impl Ensemble {
         }
         advice.extend(ineffective_settings::find(self));
         for key in self.config.keys().filter(|key| !setting::is_known(key)) {
-            advice.push(format!(
+            advice.push(text!(
                 "ZooKeeper 3.9 documents no setting {key}: it will be set as the system property \
                  zookeeper.{key}"
             ));
         }
         if self.log_level.as_deref() == Some("debug") {
-            advice.push(format!(
+            advice.push(text!(
                 "with {}, the servers log the hashes of their clients' passwords",
                 LOG_LEVEL.set("debug")
             ));
@@ -124,11 +129,12 @@ impl Ensemble {
     }
 
     /// Returns warnings about values that work in other charts, and do nothing here.
-    fn ineffective_values(&self) -> Vec<String> {
+    fn ineffective_values(&self) -> Vec<Text> {
         let mut advice = Vec::new();
         if self.log_level.is_some() && self.jvm_flags.contains(OWN_FILE) {
-            advice.push(format!(
-                "{LOG_LEVEL} has no effect unless the file of {OWN_FILE} reads ZK_LOG_LEVEL"
+            advice.push(text!(
+                "{} has no effect unless the file of {OWN_FILE} reads ZK_LOG_LEVEL",
+                LOG_LEVEL
             ));
         }
         for path in self
@@ -142,9 +148,11 @@ impl Ensemble {
                 .chain([&self.jvm_flags])
                 .any(|it| it.contains(path));
             if is_below(path, "/conf") && !is_named {
-                advice.push(format!(
-                    "the servers read nothing from {path}: use {CONFIG} for zoo.cfg, and name a \
-                     logging configuration with {OWN_FILE} in {JVM_FLAGS}"
+                advice.push(text!(
+                    "the servers read nothing from {path}: use {} for zoo.cfg, and name a \
+                     logging configuration with {OWN_FILE} in {}",
+                    CONFIG,
+                    JVM_FLAGS
                 ));
             }
         }
@@ -154,7 +162,7 @@ impl Ensemble {
             .map(|(key, value)| (key, value.as_str()));
         for (key, value) in own.chain(self.pod_template.iter().flat_map(PodTemplate::annotations)) {
             if names_container(key, value) {
-                advice.push(format!(
+                advice.push(text!(
                     "the pod annotation {key} names the container {SERVER}, but each server's has \
                      its own name: remove it, or repeat the key for {SERVER}-server-1, \
                      {SERVER}-server-2 and so on"
@@ -164,7 +172,7 @@ impl Ensemble {
         for (name, port) in &self.routing.node_ports {
             // A dry run does not check the range.
             if !(30000..=32767).contains(&port.get()) {
-                advice.push(format!(
+                advice.push(text!(
                     "most clusters refuse the node port {port}: use 30000 to 32767"
                 ));
             }
@@ -175,8 +183,9 @@ impl Ensemble {
                 .iter()
                 .all(|it| it.0 != name)
             {
-                advice.push(format!(
-                    "in this TLS mode, the Service has no port {name} for {NODE_PORTS}"
+                advice.push(text!(
+                    "in this TLS mode, the Service has no port {name} for {}",
+                    NODE_PORTS
                 ));
             }
         }
@@ -184,7 +193,7 @@ impl Ensemble {
     }
 
     /// Returns warnings about values that are passed through unchanged but are probably mistakes.
-    fn likely_typos(&self) -> Vec<String> {
+    fn likely_typos(&self) -> Vec<Text> {
         let mut advice = Vec::new();
         for (key, value) in &self.config {
             let shown = if redact::is_harmless_property(key) {
@@ -193,12 +202,12 @@ impl Ensemble {
                 redact::REDACTED
             };
             if has_comment(value) {
-                advice.push(format!(
+                advice.push(text!(
                     "the value of {key} is all of {shown:?}, because zoo.cfg has no inline \
                      comments: put a comment on a line of its own"
                 ));
             } else if is_quoted(value) {
-                advice.push(format!(
+                advice.push(text!(
                     "the quotes in {key}={shown} are part of the value, because zoo.cfg has no \
                      quoting: remove them unless the server needs them"
                 ));
@@ -210,7 +219,7 @@ impl Ensemble {
             .filter_map(|it| it.split_once('='))
         {
             if is_quoted(value) && !flag.starts_with("-Xlog") {
-                advice.push(format!(
+                advice.push(text!(
                     "the quotes in the value of {flag} are passed to Java as part of it: remove \
                      them unless the server needs them"
                 ));
@@ -218,8 +227,9 @@ impl Ensemble {
         }
         for (flag, cpu) in [(CPU, &self.cpu), (CPU_LIMIT, &self.cpu_limit)] {
             if let Some(cores @ 100..) = cpu.as_ref().map(Quantity::units) {
-                advice.push(format!(
-                    "{flag} is {cores} whole cores for each server: did you mean {cores}m?"
+                advice.push(text!(
+                    "{} is {cores} whole cores for each server: did you mean {cores}m?",
+                    flag
                 ));
             }
         }

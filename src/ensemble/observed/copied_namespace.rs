@@ -3,6 +3,7 @@
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Leftover {
@@ -29,7 +30,7 @@ pub(crate) fn reschedule(
     flags: &[String],
     original: &str,
     namespace: &str,
-) -> String {
+) -> Text {
     let flags = flags.iter().map(|it| {
         if it.starts_with("--to=s3://") {
             format!("{}/{namespace}/", it.trim_end_matches('/'))
@@ -40,7 +41,8 @@ pub(crate) fn reschedule(
     let schedule = command!("kubectl zk backup {}", name).args(flags);
     let binding = format!("{0}:serviceaccount:{original}:{0}", name.backup_job());
     let unbind = command!("kubectl delete rolebinding {} --ignore-not-found", binding);
-    [schedule, unbind]
-        .map(|it| it.in_namespace(namespace))
-        .join(" && ")
+    Text::join(
+        [schedule, unbind].map(|it| it.in_namespace(namespace)),
+        " && ",
+    )
 }

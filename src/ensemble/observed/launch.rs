@@ -9,6 +9,8 @@ use crate::ensemble::log_lines::Level;
 use crate::ensemble::log_lines::LogLine;
 use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::settings::servers::LOG_LEVEL;
+use crate::text::Text;
+use crate::text::text;
 
 /// What a pod or a pod template passes to its server.
 #[derive(Clone, Debug, Default)]
@@ -42,18 +44,22 @@ pub(crate) struct Launches {
 
 impl Launches {
     /// Names the setting that may keep a line out of a pod's log, so that its absence proves nothing.
-    pub(crate) fn setting_that_hides(&self, pod: &str, line: &LogLine) -> Option<String> {
+    pub(crate) fn setting_that_hides(&self, pod: &str, line: &LogLine) -> Option<Text> {
         let launch = self.by_object.get(pod)?;
         if launch
             .all_flags(&launch.jvm_flags)
             .contains(log_lines::OWN_FILE)
         {
-            return Some(log_lines::OWN_FILE.to_owned());
+            return Some(log_lines::OWN_FILE.into());
         }
         let was_kept = launch.security.has_sasl && line.loggers == log_lines::SERVER;
         let is_earlier = self.with_earlier_logback.contains(&launch.config_map);
-        (is_earlier && line.level < launch.log_level && !was_kept)
-            .then(|| format!("{LOG_LEVEL}, with the scripts of an earlier plugin version,"))
+        (is_earlier && line.level < launch.log_level && !was_kept).then(|| {
+            text!(
+                "{}, with the scripts of an earlier plugin version,",
+                LOG_LEVEL
+            )
+        })
     }
 }
 

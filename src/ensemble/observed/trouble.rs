@@ -22,8 +22,8 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::live_objects::reset_ordinals_command;
 use crate::ensemble::observed::trouble::error_cause_extraction::DataLoadError;
-use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
 
 /// Seconds for which a pod may normally lack a node or a container. The scheduler also reports
 /// "unschedulable" briefly while it waits for a volume or for another pod to terminate.
@@ -34,32 +34,47 @@ const GRACE_PERIOD_SECS: i64 = 12;
 pub(crate) struct Trouble {
     /// One sentence without its full stop.
     pub(crate) what: String,
+    /// A clause that follows `what` in a report, and has another command than `fix`.
+    pub(crate) advice: Option<Text>,
     /// Whether the problem will persist without intervention.
     pub(crate) lasting: bool,
     /// A command that investigates or fixes the problem.
-    pub(crate) fix: Option<String>,
+    pub(crate) fix: Option<Text>,
 }
 
 impl Trouble {
     fn transient(what: String) -> Self {
-        Self {
-            what,
-            lasting: false,
-            fix: None,
-        }
+        Self::new(what, false, Text::default())
     }
 
-    fn lasting(what: String, fix: Suggestion) -> Self {
+    fn lasting(what: String, fix: impl Into<Text>) -> Self {
         Self::new(what, true, fix)
     }
 
-    fn new(what: String, lasting: bool, fix: impl Into<Option<Suggestion>>) -> Self {
-        let fix = fix.into().map(|it| it.unscoped());
-        Self { what, lasting, fix }
+    fn new(what: String, lasting: bool, fix: impl Into<Text>) -> Self {
+        Self {
+            what,
+            advice: None,
+            lasting,
+            fix: fix.into().non_empty(),
+        }
     }
 
-    pub(crate) fn suggestion(&self) -> Option<Suggestion> {
-        self.fix.clone().map(Suggestion::quoted)
+    fn with_advice(self, advice: impl Into<Text>) -> Self {
+        Self {
+            advice: advice.into().non_empty(),
+            ..self
+        }
+    }
+
+    /// Returns the reason with its advice.
+    pub(crate) fn description(&self) -> Text {
+        Text::join(
+            [Text::from(&self.what)]
+                .into_iter()
+                .chain(self.advice.clone()),
+            "; ",
+        )
     }
 }
 
@@ -183,11 +198,14 @@ impl Member {
             }
             DataLoadError::NoValidSnapshot(said) => {
                 let why = "see its log: if it says Unreasonable length, jute.maxbuffer is too small; otherwise they are damaged";
-                (format!("{said}; {why}"), Some(pod.crash_logs_command()))
+                (
+                    format!("{said}; {why}"),
+                    Some(pod.crash_logs_command().into()),
+                )
             }
             DataLoadError::Unwritable => {
                 let what = "it cannot write to its disk: mend the owner and the permissions of /data/version-2, or the volume";
-                (what.to_owned(), Some(pod.crash_logs_command()))
+                (what.to_owned(), Some(pod.crash_logs_command().into()))
             }
             DataLoadError::Damaged(said) => {
                 return Some(self.diagnose_lost_data(
@@ -217,11 +235,11 @@ impl Member {
 
     /// Returns the `replace` command if the ensemble is managed and the other servers can resync an
     /// empty disk.
-    fn replace_command(&self, seen: &Observed) -> Option<Suggestion> {
+    fn replace_command(&self, seen: &Observed) -> Option<Text> {
         let (id, workload) = (self.id, self.workload.as_ref()?);
         let name = workload.name.strip_suffix(&format!("-server-{id}"))?;
         let replace = command!("kubectl zk replace {} --id {}", name, id);
-        seen.can_resync(id).then_some(replace)
+        seen.can_resync(id).then_some(replace.into())
     }
 
     /// Diagnoses a server whose data is unusable. If the others cannot resync an empty disk, every
@@ -252,7 +270,7 @@ impl Member {
 
 impl Observed {
     /// The `update` that starts the servers again, if every one of them exits at a record that is too long.
-    pub(crate) fn max_buffer_fix(&self) -> Option<Suggestion> {
+    pub(crate) fn max_buffer_fix(&self) -> Option<Text> {
         let length = |member: &Member| {
             let pod = member
                 .pod
@@ -269,7 +287,7 @@ impl Observed {
 
     /// Returns the command that lets the servers of a managed ensemble read a record of `length`
     /// bytes.
-    fn raise_max_buffer_command(&self, length: u32) -> Option<Suggestion> {
+    fn raise_max_buffer_command(&self, length: u32) -> Option<Text> {
         Some(self.cure(&make_readable(self.ensemble()?, length)))
     }
 }

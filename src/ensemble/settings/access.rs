@@ -3,7 +3,8 @@
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::notation::Name;
-use crate::ensemble::notation::Notation;
+use crate::text::Text;
+use crate::text::text;
 
 pub(crate) const TLS: Name = Name::with_equals("tls");
 pub(crate) const TLS_SECRET: Name = Name::of("tls-secret");
@@ -19,7 +20,7 @@ pub(crate) const ALLOW_FROM: Name = Name::of("allow-from");
 pub(crate) const METRICS: Name = Name::with_equals("metrics");
 
 /// Refuses the fields that Kubernetes allows only on an exposed Service.
-pub(crate) fn check_routing(ensemble: &Ensemble) -> Result<(), String> {
+pub(crate) fn check_routing(ensemble: &Ensemble) -> Result<(), Text> {
     let routing = &ensemble.routing;
     let stated = [
         (!routing.node_ports.is_empty()).then_some(NODE_PORTS),
@@ -28,18 +29,15 @@ pub(crate) fn check_routing(ensemble: &Ensemble) -> Result<(), String> {
             .as_ref()
             .map(|_| EXTERNAL_TRAFFIC_POLICY),
     ];
-    let names: Vec<String> = stated.iter().flatten().map(ToString::to_string).collect();
+    let names: Vec<Name> = stated.into_iter().flatten().collect();
     if names.is_empty() || ensemble.service.kind != ServiceType::ClusterIp {
         return Ok(());
     }
-    let removal = if Notation::is_declarative() {
-        "remove that"
-    } else {
-        "reset that with --unset"
-    };
-    Err(format!(
-        "a ClusterIP Service cannot have {}: {removal}, or use {}",
-        names.join(" or "),
+    let removal = Text::flags_or_file("reset that with --unset", "remove that");
+    Err(text!(
+        "a ClusterIP Service cannot have {}: {}, or use {}",
+        Text::join(&names, " or "),
+        removal,
         SERVICE_TYPE.set("NodePort")
     ))
 }

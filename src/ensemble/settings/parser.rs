@@ -4,13 +4,14 @@
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::settings::values::Edit;
+use crate::text::Text;
 
 pub(crate) trait Parser: Sync {
     /// Validates one value on its own. The error may be printed with that value.
-    fn check(&self, text: &str) -> Result<(), String>;
+    fn check(&self, text: &str) -> Result<(), Text>;
 
     /// Stores all values that were given, of which there is at least one.
-    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String>;
+    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), Text>;
 
     /// Returns the possible values with their meanings, if they can be listed.
     fn choices(&self) -> Vec<(&'static str, &'static str)> {
@@ -24,11 +25,11 @@ type Parse<T> = fn(&str) -> Result<T, String>;
 pub(super) struct One<T>(pub(super) Parse<T>, pub(super) fn(&mut Ensemble, T));
 
 impl<T> Parser for One<T> {
-    fn check(&self, text: &str) -> Result<(), String> {
-        self.0(text).map(drop)
+    fn check(&self, text: &str) -> Result<(), Text> {
+        self.0(text).map(drop).map_err(Into::into)
     }
 
-    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String> {
+    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), Text> {
         for text in texts {
             self.1(ensemble, self.0(text)?);
         }
@@ -40,13 +41,14 @@ impl<T> Parser for One<T> {
 pub(super) struct List<T>(pub(super) Parse<T>, pub(super) fn(&mut Ensemble, Vec<T>));
 
 impl<T> Parser for List<T> {
-    fn check(&self, text: &str) -> Result<(), String> {
-        self.0(text).map(drop)
+    fn check(&self, text: &str) -> Result<(), Text> {
+        self.0(text).map(drop).map_err(Into::into)
     }
 
-    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String> {
+    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), Text> {
         let items: Result<_, _> = texts.iter().map(|it| self.0(it)).collect();
-        items.map(|items| self.1(ensemble, items))
+        self.1(ensemble, items?);
+        Ok(())
     }
 }
 
@@ -57,11 +59,11 @@ pub(super) struct Edits(
 );
 
 impl Parser for Edits {
-    fn check(&self, text: &str) -> Result<(), String> {
-        self.0(text).map(drop)
+    fn check(&self, text: &str) -> Result<(), Text> {
+        self.0(text).map(drop).map_err(Into::into)
     }
 
-    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String> {
+    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), Text> {
         let entries = self.1(ensemble);
         for text in texts {
             match self.0(text)? {
@@ -92,11 +94,11 @@ impl<T: Copy> Choice<T> {
 }
 
 impl<T: Copy + Sync> Parser for Choice<T> {
-    fn check(&self, text: &str) -> Result<(), String> {
-        self.parse(text).map(drop)
+    fn check(&self, text: &str) -> Result<(), Text> {
+        self.parse(text).map(drop).map_err(Into::into)
     }
 
-    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String> {
+    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), Text> {
         for text in texts {
             self.1(ensemble, self.parse(text)?);
         }
@@ -109,32 +111,32 @@ impl<T: Copy + Sync> Parser for Choice<T> {
 }
 
 /// Like `One` or `List`, for values that the other settings can rule out.
-pub(super) struct Dependent<T>(
-    pub(super) Parse<T>,
-    pub(super) fn(&mut Ensemble, Vec<T>) -> Result<(), String>,
+pub(super) struct Dependent<T, E>(
+    pub(super) fn(&str) -> Result<T, E>,
+    pub(super) fn(&mut Ensemble, Vec<T>) -> Result<(), Text>,
 );
 
-impl<T> Parser for Dependent<T> {
-    fn check(&self, text: &str) -> Result<(), String> {
-        self.0(text).map(drop)
+impl<T, E: Into<Text>> Parser for Dependent<T, E> {
+    fn check(&self, text: &str) -> Result<(), Text> {
+        self.0(text).map(drop).map_err(Into::into)
     }
 
-    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String> {
+    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), Text> {
         let items: Result<_, _> = texts.iter().map(|it| self.0(it)).collect();
-        self.1(ensemble, items?)
+        self.1(ensemble, items.map_err(Into::into)?)
     }
 }
 
 /// Values that may hold a password. They are validated only when they are stored, by a function
 /// whose errors leave it out.
-pub(super) struct Confidential(pub(super) fn(&mut Ensemble, &[String]) -> Result<(), String>);
+pub(super) struct Confidential(pub(super) fn(&mut Ensemble, &[String]) -> Result<(), Text>);
 
 impl Parser for Confidential {
-    fn check(&self, _: &str) -> Result<(), String> {
+    fn check(&self, _: &str) -> Result<(), Text> {
         Ok(())
     }
 
-    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String> {
+    fn store(&self, ensemble: &mut Ensemble, texts: &[String]) -> Result<(), Text> {
         self.0(ensemble, texts)
     }
 }
@@ -143,11 +145,11 @@ impl Parser for Confidential {
 pub(super) struct FromFile;
 
 impl Parser for FromFile {
-    fn check(&self, _: &str) -> Result<(), String> {
+    fn check(&self, _: &str) -> Result<(), Text> {
         Ok(())
     }
 
-    fn store(&self, _: &mut Ensemble, _: &[String]) -> Result<(), String> {
-        Err("expected the content of a file".to_owned())
+    fn store(&self, _: &mut Ensemble, _: &[String]) -> Result<(), Text> {
+        Err("expected the content of a file".into())
     }
 }

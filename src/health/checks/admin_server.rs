@@ -12,7 +12,6 @@ use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::suggestion::command;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -91,7 +90,7 @@ fn different_digests(seen: &Observed) -> Vec<Case> {
             "after transaction {zxid}, the data of {} differs from that of other servers",
             servers(odd.iter().copied())
         );
-        let hash = in_namespace(seen, &command!("kubectl zk exec {} hash", seen.name));
+        let hash = command!("kubectl zk exec {} hash", seen.name);
         (!odd.is_empty()).then(|| Case::new(what).about(odd).with_fix(hash))
     };
     shared_transaction(seen)

@@ -13,11 +13,12 @@ use crate::ensemble::security::CLIENT;
 use crate::ensemble::settings::access::TLS;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
+use crate::text::text;
 
 pub(super) const ADOPTION: Rule = Rule {
     id: "adoption",
@@ -29,10 +30,7 @@ pub(super) const ADOPTION: Rule = Rule {
 
 fn unfinished_adoption(seen: &Observed) -> Vec<Case> {
     if let Some(name) = seen.maker.as_ref().and_then(|it| it.adopted_by.as_ref()) {
-        let fix = in_namespace(
-            seen,
-            &command!("kubectl zk adopt {} --name {}", seen.name, name),
-        );
+        let fix = command!("kubectl zk adopt {} --name {}", seen.name, name);
         return vec![
             Case::new(format!("it is being adopted as ensemble {name}"))
                 .with_severity(Severity::Info)
@@ -67,7 +65,7 @@ fn unfinished_adoption(seen: &Observed) -> Vec<Case> {
         } else {
             Severity::Warning
         })
-        .with_fix(in_namespace(seen, &adoption.command(&seen.name))),
+        .with_fix(adoption.command(&seen.name)),
     ]
 }
 
@@ -80,7 +78,7 @@ fn adopted_source(seen: &Observed) -> Option<Case> {
         let case = Case::new(format!(
             "it was adopted as ensemble {adopter}, and its servers are stopped for good"
         ));
-        let fix = in_namespace(seen, &command!("kubectl zk status {}", adopter));
+        let fix = command!("kubectl zk status {}", adopter);
         return is_source.then(|| case.with_severity(Severity::Info).with_fix(fix));
     }
     let subject = if is_source {
@@ -97,7 +95,7 @@ fn adopted_source(seen: &Observed) -> Option<Case> {
         "{subject} was started again; writes that the old servers accept do not reach {adopter}{}",
         owner.unwrap_or_default()
     );
-    Some(Case::new(what + &caution(seen, found)).with_fix(repair_command(seen, found)))
+    Some(Case::new(Text::from(what) + caution(found)).with_fix(repair_command(found)))
 }
 
 fn inheritance(seen: &Observed) -> Option<&Inheritance> {
@@ -105,28 +103,28 @@ fn inheritance(seen: &Observed) -> Option<&Inheritance> {
 }
 
 /// Returns the clause that keeps a user from taking over a new ensemble with the source's names.
-fn caution(seen: &Observed, found: &Inheritance) -> String {
+fn caution(found: &Inheritance) -> Text {
     if found.recreated.is_empty() {
-        return String::new();
+        return Text::default();
     }
     let services: Vec<String> = found.routes.keys().cloned().collect();
-    format!(
+    text!(
         "; the repair takes over {}, so if that is a new ensemble, run `{}` instead",
         found.recreated.join(", "),
-        in_namespace(seen, &retire_command(&found.adopter, &services, true))
+        retire_command(&found.adopter, &services, true)
     )
 }
 
 /// `adopt` changes no object without the label, because it may belong to a new ensemble.
-fn repair_command(seen: &Observed, found: &Inheritance) -> String {
-    let adopt = in_namespace(seen, &found.record.command(&found.adopter));
+fn repair_command(found: &Inheritance) -> Text {
+    let adopt = found.record.command(&found.adopter);
     if found.recreated.is_empty() {
-        return adopt;
+        return adopt.into();
     }
     let label = command!("kubectl label")
         .args(&found.recreated)
         .args([format!("{ADOPTED_BY}={}", found.adopter)]);
-    format!("{} && {adopt}", in_namespace(seen, &label))
+    text!("{} && {}", label, adopt)
 }
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
@@ -151,8 +149,7 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     };
     let source = found.source();
-    let retire =
-        |services: &[String]| in_namespace(seen, &retire_command(&seen.name, services, true));
+    let retire = |services: &[String]| retire_command(&seen.name, services, true);
     let mut cases = Vec::from_iter(vanished_names(seen, found));
     for (name, route) in &found.routes {
         let state = match route {
@@ -160,28 +157,29 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
             InheritedRoute::Elsewhere
                 if source.services.get(name).is_some_and(|it| it.is_headless) =>
             {
-                format!(
+                text!(
                     "no longer leads to its servers, because its selector, its DNS records or Service {} was changed or deleted{}",
                     seen.name.inherited_service(),
-                    caution(seen, found)
+                    caution(found)
                 )
             }
             InheritedRoute::Elsewhere => {
-                "no longer leads to its servers".to_owned() + &caution(seen, found)
+                text!("no longer leads to its servers{}", caution(found))
             }
-            InheritedRoute::Deleted => format!(
+            InheritedRoute::Deleted => text!(
                 "was deleted; if that was meant, retire it with `{}`{}; otherwise, restore it",
                 retire(std::slice::from_ref(name)),
-                caution(seen, found)
+                caution(found)
             ),
         };
-        let case = Case::new(format!(
-            "Service {name}, which it inherited from {}, {state}",
-            source.name
+        let case = Case::new(text!(
+            "Service {name}, which it inherited from {}, {}",
+            source.name,
+            state
         ));
         cases.push(
             case.with_severity(Severity::Critical)
-                .with_fix(repair_command(seen, found)),
+                .with_fix(repair_command(found)),
         );
     }
     let services = found.client_services();
@@ -191,7 +189,7 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
         .collect();
     let names = names.join(", ");
     if !ensemble.security.tls.client_ports().contains(&CLIENT) {
-        let case = Case::new(format!(
+        let case = Case::new(text!(
             "TLS mode only has closed the port to which these inherited names lead: {names}; if no client needs them, retire them with `{}`; otherwise, open the port again",
             retire(&services)
         ));
@@ -218,7 +216,7 @@ fn inherited_names(seen: &Observed) -> Vec<Case> {
             "Velero would copy the DNS records of Service {it}, which would lead the \
              clients in a restored namespace to these servers"
         ))
-        .with_fix(in_namespace(seen, &found.record.command(&seen.name)))
+        .with_fix(found.record.command(&seen.name))
     }));
     cases.extend(found.notes.iter().copied().map(Case::new));
     cases
@@ -232,23 +230,19 @@ fn vanished_names(seen: &Observed, found: &Inheritance) -> Option<Case> {
             "the headless Service whose pod names led to Service {alias} was deleted, and no record has its name; create it again with the label {ADOPTED_BY}={}, or delete {alias} if no client uses those names",
             seen.name
         ));
-        let fix = in_namespace(seen, &command!("kubectl delete service {}", alias));
+        let fix = command!("kubectl delete service {}", alias);
         return Some(case.with_severity(Severity::Warning).with_fix(fix));
     }
     let services: Vec<String> = found.source().services.keys().cloned().collect();
-    let mark = |is_retired| in_namespace(seen, &retire_command(&seen.name, &services, is_retired));
+    let mark = |is_retired| retire_command(&seen.name, &services, is_retired);
     found.is_presumed_retired.then(|| {
-        Case::new(format!(
+        Case::new(text!(
             "all inherited Services were deleted, and count as retired: {}; confirm that with \
              `{}`, or restore them",
             services.join(", "),
             mark(true)
         ))
-        .with_fix(format!(
-            "{} && {}",
-            mark(false),
-            repair_command(seen, found)
-        ))
+        .with_fix(text!("{} && {}", mark(false), repair_command(found)))
     })
 }
 
@@ -266,7 +260,7 @@ fn stale_egress(seen: &Observed, source: &str, policy: &str) -> Case {
          servers that replaced them"
     ))
     .with_severity(Severity::Warning)
-    .with_fix(in_namespace(seen, &fix))
+    .with_fix(fix)
 }
 
 #[cfg(test)]

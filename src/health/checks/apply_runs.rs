@@ -11,11 +11,11 @@ use crate::ensemble::observed::backup_schedule::DAY;
 use crate::ensemble::suggestion::command;
 use crate::health::checks::backups::is_late;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::text;
 
 /// The time after which a running Job counts as failed. It is the chart's deadline for a small heap.
 pub(crate) const MAX_RUN_SECONDS: i64 = 2 * 60 * 60;
@@ -108,12 +108,8 @@ fn missed_run(seen: &Observed, history: &History) -> Option<Case> {
             let case = Case::new(format!(
                 "CronJob {job} {state}, so certificates may not be renewed"
             ));
-            (is_stalled || is_late(runs, MAX_RUN_SECONDS, seen.now)).then(|| {
-                case.with_fix(in_namespace(
-                    seen,
-                    &command!("kubectl describe cronjob {}", job),
-                ))
-            })
+            (is_stalled || is_late(runs, MAX_RUN_SECONDS, seen.now))
+                .then(|| case.with_fix(command!("kubectl describe cronjob {}", job)))
         }
         // The chart's schedule need not be daily.
         Fact::Unknown if history.current_release().is_some() => None,
@@ -126,10 +122,10 @@ fn missed_run(seen: &Observed, history: &History) -> Option<Case> {
                 seen.name.intent(),
                 APPLIED
             );
-            Some(Case::new(format!(
+            Some(Case::new(text!(
                 "the daily apply is overdue, because none has succeeded since {}; if you now manage the ensemble by hand: {}",
                 date(last),
-                in_namespace(seen, &forget)
+                forget
             )))
         }
     }

@@ -9,11 +9,11 @@ use crate::ensemble::observed::helper_trials::HelperTrials;
 use crate::ensemble::observed::helper_trials::PodTrial;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::text;
 
 /// The time allowed for a backup, in seconds.
 pub(crate) const MAX_BACKUP_SECONDS: i64 = 60 * 60;
@@ -34,7 +34,7 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
             "CronJob {job} is missing, so no backups are made: run `backup --schedule` again, or end the schedule"
         );
         let end = command!("kubectl zk backup {} --schedule none", name);
-        return vec![Case::new(what).with_fix(in_namespace(seen, &end))];
+        return vec![Case::new(what).with_fix(end)];
     }
     let Fact::Known(Some(backups)) = seen.inspection.backups else {
         return Vec::new();
@@ -52,12 +52,12 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
         Some(1) => "the newest is 1 day old".to_owned(),
         Some(days) => format!("the newest is {days} days old"),
     };
-    let why = in_namespace(
-        seen,
-        &command!("kubectl describe cronjob {}", seen.name.backup_job()),
+    let why = command!("kubectl describe cronjob {}", seen.name.backup_job());
+    let what = text!(
+        "the last scheduled backup was not made; {newest}; to see why: {}",
+        why
     );
-    let what = format!("the last scheduled backup was not made; {newest}; to see why: {why}");
-    vec![Case::new(what).with_fix(in_namespace(seen, &seen.name.backup_now_command(seen.now)))]
+    vec![Case::new(what).with_fix(seen.name.backup_now_command(seen.now))]
 }
 
 pub(crate) const BACKUP_ACCESS: Rule = Rule {
@@ -82,7 +82,7 @@ fn backup_access(seen: &Observed) -> Vec<Case> {
     let case = |access: &ScheduleAccess| {
         let problem = access.problem()?;
         Some(match access.command(&seen.name) {
-            Some(command) => Case::new(problem).with_fix(in_namespace(seen, &command)),
+            Some(command) => Case::new(problem).with_fix(command),
             None => Case::new(format!(
                 "{problem}; run `backup --schedule` again with the flags of CronJob {}",
                 seen.name.backup_job()
@@ -119,14 +119,10 @@ fn refused_helper(seen: &Observed) -> Vec<Case> {
             (_, None) => case.with_severity(Severity::Info),
             // The running backup may be what takes the room.
             (PodTrial::NoRoom(_), _) if is_running => case.with_severity(Severity::Info),
-            (PodTrial::NoRoom(_), _) => case.with_fix(in_namespace(
-                seen,
-                &command!("kubectl describe resourcequota"),
-            )),
-            (_, Some(flags)) => case.with_fix(in_namespace(
-                seen,
-                &command!("kubectl zk backup {}", seen.name).args(flags),
-            )),
+            (PodTrial::NoRoom(_), _) => case.with_fix(command!("kubectl describe resourcequota")),
+            (_, Some(flags)) => {
+                case.with_fix(command!("kubectl zk backup {}", seen.name).args(flags))
+            }
         }
     });
     trials

@@ -5,11 +5,11 @@ use crate::ensemble::observed::copied_namespace::Leftover;
 use crate::ensemble::observed::copied_namespace::reschedule;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
 
 pub(super) const COPIED_NAMESPACE: Rule = Rule {
     id: "copied-namespace",
@@ -52,7 +52,7 @@ fn case(seen: &Observed, original: &str, leftover: &Leftover) -> Case {
                 "and leads clients to the ensemble there; correct it, and restart them",
             )
             .with_severity(Severity::Critical)
-            .with_fix(in_namespace(seen, &fix))
+            .with_fix(fix)
         }
         Leftover::Connection {
             object,
@@ -68,17 +68,15 @@ fn case(seen: &Observed, original: &str, leftover: &Leftover) -> Case {
         Leftover::DailyApply => {
             let job = name.apply_job();
             let harm = "so its Jobs fail; do not upgrade or uninstall a copied Helm release, because it names the objects there";
-            copied(&format!("CronJob {job}"), harm).with_fix(in_namespace(
-                seen,
-                &command!("kubectl delete cronjob {}", job),
-            ))
+            copied(&format!("CronJob {job}"), harm)
+                .with_fix(command!("kubectl delete cronjob {}", job))
         }
         Leftover::Monitoring(labels) => {
             let labels = labels.iter().map(|(key, value)| format!("{key}={value}"));
             let print = command!("kubectl zk monitoring {}", name).flag("--label", labels);
-            let pipe = [print, command!("kubectl apply -f -")].map(|it| in_namespace(seen, &it));
+            let pipe = [print, command!("kubectl apply -f -")];
             copied("the monitoring", "and its alerts watch the ensemble there")
-                .with_fix(pipe.join(" | "))
+                .with_fix(Text::join(pipe, " | "))
         }
         Leftover::Unknown(request) => {
             let what =

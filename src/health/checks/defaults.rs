@@ -13,12 +13,12 @@ use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::settings::servers::default_cpu;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
     applies: |_, _| true,
@@ -101,7 +101,7 @@ fn missing_protection(seen: &Observed) -> Vec<Case> {
         missing.into_iter().flatten().collect::<Vec<_>>().join(", ")
     );
     let update = command!("kubectl zk update {}", seen.name);
-    vec![Case::new(what).with_fix(in_namespace(seen, &update))]
+    vec![Case::new(what).with_fix(update)]
 }
 
 pub(super) const OLD_DEFAULTS: Rule = Rule {
@@ -133,7 +133,7 @@ fn caution(seen: &Observed) -> &'static str {
     }
 }
 
-fn fix(seen: &Observed) -> Option<String> {
+fn fix(seen: &Observed) -> Option<Text> {
     let missing = seen
         .ensemble()
         .into_iter()

@@ -19,6 +19,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
     applies: |_, seen| seen.ensemble().is_none_or(|it| Retention::of(it).is_some()),
@@ -228,7 +229,7 @@ fn disk_peak(seen: &Observed) -> Vec<Case> {
 }
 
 /// Returns a message suffix, and the command for disks that the peak fills to two thirds.
-fn advice(seen: &Observed) -> (&'static str, Option<String>) {
+fn advice(seen: &Observed) -> (&'static str, Option<Text>) {
     if !needs_larger_disks(seen) {
         return (
             "; the claims are large enough, but a file system has less room",

@@ -8,7 +8,6 @@ use crate::ensemble::suggestion::command;
 use crate::health::failure_domains::crowded_nodes;
 use crate::health::failure_domains::has_majority_without;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -65,7 +64,7 @@ fn restored_disk(seen: &Observed) -> Vec<Case> {
         let case = Case::new(what).about([id]);
         // Without a majority of others, there is neither a newer copy nor a way to replace this one.
         Some(if has_majority_without(seen, &[id]) {
-            case.with_fix(in_namespace(seen, &replace))
+            case.with_fix(replace)
         } else {
             case.with_severity(Severity::Info)
         })

@@ -16,7 +16,6 @@ use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::checks::scaling_and_stale_addresses::UNFINISHED_SCALE;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
@@ -74,20 +73,20 @@ fn unselected_servers(seen: &Observed) -> Option<Case> {
     );
     let case = match others {
         [] => Case::new(what).with_fix(seen.advice(&DISRUPTION_BUDGET.set(true))),
-        _ => request_to_owners(seen, others, &what, "select all servers"),
+        _ => request_to_owners(others, &what, "select all servers"),
     };
     Some(case.about(ids))
 }
 
 /// Builds a case that only the owners of these budgets may fix.
-fn request_to_owners(seen: &Observed, budgets: &[OtherBudget], what: &str, request: &str) -> Case {
+fn request_to_owners(budgets: &[OtherBudget], what: &str, request: &str) -> Case {
     let names = names(budgets);
     let what = format!(
         "{what}; ask the owner of PodDisruptionBudget {} to {request}",
         names.join(" and ")
     );
     let describe = command!("kubectl describe poddisruptionbudget").args(names);
-    Case::new(what).with_fix(in_namespace(seen, &describe))
+    Case::new(what).with_fix(describe)
 }
 
 fn names(budgets: &[OtherBudget]) -> Vec<&str> {
@@ -140,7 +139,7 @@ fn lax_budgets_of_others(seen: &Observed) -> Option<Case> {
     let spare = list.voters().count().saturating_sub(1) / 2;
     let what = format!("{count} voters can be evicted at once: {UNSAFE}");
     (seen.budget.is(&None) && spare.max(1) < count)
-        .then(|| request_to_owners(seen, others, &what, "allow one eviction at a time"))
+        .then(|| request_to_owners(others, &what, "allow one eviction at a time"))
 }
 
 /// Builds the case for a budget that does not protect the quorum. `how` describes the defect.
@@ -185,7 +184,7 @@ fn high_budget(seen: &Observed) -> Vec<Case> {
             "{} can never be evicted, which blocks drains and restarts",
             servers(ids.clone())
         );
-        request_to_owners(seen, slice::from_ref(budget), &what, "allow one eviction").about(ids)
+        request_to_owners(slice::from_ref(budget), &what, "allow one eviction").about(ids)
     });
     let overlaps = foreseen_refusals(seen, &[Action::Evict]).into_iter();
     overlaps

@@ -7,7 +7,6 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::data_comparison::Comparison;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -38,7 +37,7 @@ fn diverged(seen: &Observed) -> Vec<Case> {
         servers(ids.clone()),
         leader.id
     );
-    let repair = in_namespace(seen, &command!("kubectl zk repair {} --data", seen.name));
+    let repair = command!("kubectl zk repair {} --data", seen.name);
     let fix = seen.is_managed().then_some(repair);
     vec![Case::new(what).about(ids).with_fix(fix)]
 }

@@ -25,10 +25,10 @@ use crate::health::checks::required_objects::is_idle;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
 
 pub(crate) const FOREIGN_FIELD: Rule = Rule {
     id: "foreign-field",
@@ -91,10 +91,9 @@ pub(super) fn foreseen_refusals(seen: &Observed, actions: &[Action]) -> Vec<Case
     let cases = violations(seen, objects, &actions.collect())
         .into_iter()
         .map(|it| {
-            let cures: Vec<String> = it.cures.iter().map(|it| in_namespace(seen, it)).collect();
             Case::new(it.what)
                 .about(it.servers)
-                .with_fix(cures.join(" && "))
+                .with_fix(Text::join(it.cures, " && "))
         });
     cases.collect()
 }
@@ -161,7 +160,7 @@ fn unrelated_pods(seen: &Observed) -> Vec<Case> {
                 command!("kubectl label pod {} {}-", pod, labels::INSTANCE),
             ),
         };
-        Case::new(what).with_fix(in_namespace(seen, &fix))
+        Case::new(what).with_fix(fix)
     };
     ours.map(case).chain(lookalikes(seen)).collect()
 }
@@ -173,7 +172,7 @@ fn lookalikes(seen: &Observed) -> Option<Case> {
         "copies or leftovers have the ensemble's labels, and no command changes or deletes them: {}",
         objects.join(", ")
     );
-    let fix = in_namespace(seen, &command!("kubectl get").args(objects));
+    let fix = command!("kubectl get").args(objects);
     Some(Case::new(what).with_fix(fix).with_severity(Severity::Info))
 }
 
@@ -201,7 +200,7 @@ fn relabelled(seen: &Observed) -> Vec<Case> {
         "the label {key} of {count} of its objects was {}: what selects by labels does not find them",
         how.join(" or ")
     );
-    vec![Case::new(what).with_fix(in_namespace(seen, &back))]
+    vec![Case::new(what).with_fix(back)]
 }
 
 #[cfg(test)]

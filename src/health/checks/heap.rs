@@ -23,6 +23,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
     applies: |rule, seen| rule.id != GROWING_METRICS.id || seen.has_prometheus_provider(),
@@ -72,7 +73,7 @@ fn heap_over_limit(seen: &Observed) -> Vec<Case> {
 }
 
 /// Reverts an external edit, or else lowers the heap if the data and the JVM flags allow that.
-fn fit_heap_command(seen: &Observed, ensemble: &Ensemble, limit: &Quantity) -> Option<String> {
+fn fit_heap_command(seen: &Observed, ensemble: &Ensemble, limit: &Quantity) -> Option<Text> {
     if has_resource_drift(seen) {
         return update_advice(seen, SettingChange::default());
     }

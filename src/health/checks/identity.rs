@@ -16,11 +16,11 @@ use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::text;
 
 pub(super) const NO_IDENTITY: Rule = Rule {
     id: "no-identity",
@@ -53,13 +53,10 @@ fn incomplete(seen: &Observed, lacks: &[&str]) -> Case {
     };
     let remembers = |it: &Member| it.claim.as_ref().is_some_and(|claim| claim.uuid.is_some());
     let fix = if !seen.members.is_empty() && seen.members.values().all(remembers) {
-        let delete = in_namespace(
-            seen,
-            &command!("kubectl delete secret {} --interactive", name),
-        );
-        format!("{delete} && {}", recreate_command(seen))
+        let delete = command!("kubectl delete secret {} --interactive", name);
+        text!("{} && {}", delete, recreate_command(seen))
     } else {
-        in_namespace(seen, &command!("kubectl edit secret {}", name))
+        command!("kubectl edit secret {}", name).into()
     };
     let what = format!("Secret {name} (the identity) has no {keys}: {so}");
     Case::new(what).with_fix(fix).with_severity(severity)
@@ -105,7 +102,7 @@ fn other_identity(seen: &Observed) -> Vec<Case> {
         name,
         json!({"stringData": {"ensemble": uuid}})
     );
-    vec![Case::new(what).with_fix(in_namespace(seen, &patch))]
+    vec![Case::new(what).with_fix(patch)]
 }
 
 /// Returns whether a UUID read from an annotation is safe to include in a shell command.
@@ -140,7 +137,7 @@ fn new_identity(seen: &Observed) -> Vec<Case> {
     let what = format!(
         "Secret {name} was {how} after {whose} started: if its password is new, they refuse changes of the member list until they restart"
     );
-    let restart = in_namespace(seen, &command!("kubectl zk restart {}", seen.name));
+    let restart = command!("kubectl zk restart {}", seen.name);
     vec![Case::new(what).about(older).with_fix(restart)]
 }
 

@@ -17,7 +17,6 @@ use crate::health::danger;
 use crate::health::danger::high_usage_percent;
 use crate::health::election_causes;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::max_buffer::raise_buffer_command;
 use crate::health::mean_latency;
@@ -155,11 +154,8 @@ fn old_snapshot(seen: &Observed) -> Vec<Case> {
             "server {id} has written no snapshot for at least {since} transactions: its logs are not purged, and it starts slowly"
         );
         let logs = command!("kubectl zk logs {} --id {} --grep napshot", seen.name, id);
-        (u64::from(AdminReport::STALE_SNAPSHOT_TXNS) <= since).then(|| {
-            Case::new(what)
-                .about([id])
-                .with_fix(in_namespace(seen, &logs))
-        })
+        (u64::from(AdminReport::STALE_SNAPSHOT_TXNS) <= since)
+            .then(|| Case::new(what).about([id]).with_fix(logs))
     };
     reports(seen).filter_map(case).collect()
 }
@@ -182,7 +178,7 @@ pub(super) const LARGE_SESSION: Rule = Rule {
 /// (ZOOKEEPER-706).
 fn large_session(seen: &Observed) -> Vec<Case> {
     let limit = MaxBuffer::of(seen);
-    let cons = in_namespace(seen, &command!("kubectl zk exec {} cons", seen.name));
+    let cons = command!("kubectl zk exec {} cons", seen.name);
     let unlisted = |id: ServerId, count: u64| {
         let what = format!("server {id} has {count} watches; they were not listed by session");
         (LargestSession::MANY <= count).then(|| Case::new(what).with_severity(Severity::Info))
@@ -199,7 +195,7 @@ fn large_session(seen: &Observed) -> Vec<Case> {
             );
             Some(
                 Case::new(what)
-                    .with_fix(raise_buffer_command(seen).unwrap_or_else(|| cons.clone())),
+                    .with_fix(raise_buffer_command(seen).unwrap_or_else(|| cons.clone().into())),
             )
         }
     };
@@ -221,7 +217,7 @@ fn large_session(seen: &Observed) -> Vec<Case> {
             ),
             None => raise_buffer_command(seen),
         };
-        Some(Case::new(what).with_fix(fix.unwrap_or_else(|| cons.clone())))
+        Some(Case::new(what).with_fix(fix.unwrap_or_else(|| cons.clone().into())))
     };
     let all = reports(seen).flat_map(|(id, it)| {
         let cases = [
@@ -266,11 +262,7 @@ fn silent_session(seen: &Observed) -> Vec<Case> {
             "sessions at server {id} that do not ping, and will expire: {count}, the first from {first}"
         );
         let cons = command!("kubectl zk exec {} cons --id {}", seen.name, id);
-        Some(
-            Case::new(what)
-                .about([id])
-                .with_fix(in_namespace(seen, &cons)),
-        )
+        Some(Case::new(what).about([id]).with_fix(cons))
     };
     reports(seen).filter_map(case).collect()
 }

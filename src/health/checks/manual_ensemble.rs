@@ -5,7 +5,6 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Origin;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -32,9 +31,7 @@ fn shared_service(seen: &Observed) -> Vec<Case> {
             service.pods.join(", ")
         );
         let fix = command!("kubectl get pods --show-labels -l {}", service.query());
-        Case::new(what)
-            .about([id])
-            .with_fix(in_namespace(seen, &fix))
+        Case::new(what).about([id]).with_fix(fix)
     });
     found.collect()
 }
@@ -67,9 +64,7 @@ fn no_election_port(seen: &Observed) -> Vec<Case> {
             r#"[{{"op":"add","path":"/spec/ports/-","value":{{"name":"election","port":{port}}}}}]"#
         );
         let fix = command!("kubectl patch service {} --type=json -p {}", name, add);
-        Case::new(what)
-            .about([id])
-            .with_fix(in_namespace(seen, &fix))
+        Case::new(what).about([id]).with_fix(fix)
     });
     found.collect()
 }

@@ -14,7 +14,6 @@ use crate::ensemble::service_address_drift::address_repair_command;
 use crate::ensemble::suggestion::command;
 use crate::health::checks::scaling_and_stale_addresses;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
@@ -38,11 +37,7 @@ fn leaders(seen: &Observed) -> Vec<Case> {
             servers(unasked.into_iter())
         );
         let again = command!("kubectl zk status {} --probe-timeout 15s", seen.name);
-        return vec![
-            Case::new(what)
-                .about(leaders)
-                .with_fix(in_namespace(seen, &again)),
-        ];
+        return vec![Case::new(what).about(leaders).with_fix(again)];
     }
     if leaders.len() < 2 {
         return Vec::new();
@@ -71,11 +66,7 @@ fn leaders(seen: &Observed) -> Vec<Case> {
     } else {
         command!("kubectl zk exec {} conf srvr", seen.name)
     };
-    vec![
-        Case::new(what)
-            .about(leaders)
-            .with_fix(in_namespace(seen, &fix)),
-    ]
+    vec![Case::new(what).about(leaders).with_fix(fix)]
 }
 
 pub(super) const CONFIG_DIFFERS: Rule = Rule {
@@ -110,7 +101,7 @@ fn configurations(seen: &Observed) -> Vec<Case> {
         let fix = if ours {
             address_repair_command(seen)
         } else {
-            in_namespace(seen, &command!("kubectl zk exec {} conf", seen.name))
+            command!("kubectl zk exec {} conf", seen.name).into()
         };
         Some(Case::new(what).about([member.id]).with_fix(fix))
     };
@@ -141,7 +132,7 @@ fn non_members(seen: &Observed) -> Vec<Case> {
                  not vote",
                 member.id
             );
-            let fix = in_namespace(seen, &command!("kubectl zk exec {} conf", seen.name));
+            let fix = command!("kubectl zk exec {} conf", seen.name);
             Case::new(what).about([member.id]).with_fix(fix)
         })
         .collect()

@@ -14,7 +14,6 @@ use crate::health::checks::required_objects::active_members;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -95,7 +94,7 @@ fn service_links(seen: &Observed) -> Vec<Case> {
         "{} get variables of every Service in the namespace, which slow their probes down and can take the place of their own: an update gives them a file instead, and restarts them one by one",
         servers(ids.iter().copied())
     );
-    let update = in_namespace(seen, &command!("kubectl zk update {}", seen.name));
+    let update = command!("kubectl zk update {}", seen.name);
     vec![Case::new(what).about(ids).with_fix(update)]
 }
 

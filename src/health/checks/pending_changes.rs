@@ -15,10 +15,10 @@ use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::ensemble::suggestion::scale_command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
 
 pub(super) const DISK_GOING: Rule = Rule {
     id: "disk-going",
@@ -58,7 +58,7 @@ fn disks_being_lost(seen: &Observed) -> Vec<Case> {
             _ => Some(command!("kubectl zk status {}", seen.name)),
         };
         let fix = fix.filter(|_| seen.is_managed());
-        let fix = fix.map(|command| in_namespace(seen, &command));
+        let fix = fix.map(Text::from);
         Some(Case::new(what).about([id]).with_fix(fix))
     };
     going.iter().copied().filter_map(case).collect()
@@ -122,7 +122,7 @@ fn abandoned_change(seen: &Observed) -> Vec<Case> {
     let told = change.describe(seen.now);
     let what = format!("{told}, but its command is no longer running");
     let fix = change.aim.suggestion(&seen.name);
-    let fix = fix.map(|command| in_namespace(seen, &command));
+    let fix = fix.map(Text::from);
     vec![Case::new(what).with_fix(fix)]
 }
 
@@ -204,7 +204,7 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
             command!("kubectl zk delete {} --delete-data", name),
         )
     };
-    vec![Case::new(what).with_fix(in_namespace(seen, &fix))]
+    vec![Case::new(what).with_fix(fix)]
 }
 
 #[cfg(test)]

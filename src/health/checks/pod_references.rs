@@ -3,7 +3,6 @@
 use crate::ensemble::Observed;
 use crate::ensemble::intent::pod_template::references::Lookup;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -41,7 +40,7 @@ fn missing_reference(seen: &Observed) -> Vec<Case> {
             "no new pod can start without {}, which the pod template names",
             missing.join(" and ")
         );
-        Some(Case::new(what).with_fix(in_namespace(seen, &fix)))
+        Some(Case::new(what).with_fix(fix))
     };
     lookups(seen).iter().filter_map(case).collect()
 }

@@ -10,6 +10,7 @@ use crate::health::finding::Severity;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
+use crate::text::Text;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
     applies: |_, seen| match hard_quotas(seen) {
@@ -71,7 +72,7 @@ fn filling_quota(seen: &Observed) -> Vec<Case> {
 }
 
 /// Returns the command that sets the limit to twice what is needed.
-pub(crate) fn raise_command(seen: &Observed, quota: &HardLimit, needed: u64) -> String {
+pub(crate) fn raise_command(seen: &Observed, quota: &HardLimit, needed: u64) -> Text {
     let flag = match quota.unit {
         QuotaUnit::Znodes => "--count",
         QuotaUnit::Bytes => "--bytes",
@@ -87,7 +88,7 @@ pub(crate) fn raise_command(seen: &Observed, quota: &HardLimit, needed: u64) -> 
         needed.max(1).saturating_mul(2)
     )
     .arg_if(has_superuser, "--superuser")
-    .in_namespace(&seen.namespace)
+    .into()
 }
 
 fn hard_quotas(seen: &Observed) -> Option<&HardQuotas> {

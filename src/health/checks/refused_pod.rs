@@ -4,7 +4,6 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::helper_trials::PodTrial;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -35,7 +34,7 @@ fn refused_pod(seen: &Observed) -> Vec<Case> {
     };
     let hints = command!("kubectl zk restart {} --dry-run=server", seen.name);
     let what = format!("a server that stops would stay down: {why}");
-    vec![Case::new(what).with_fix(in_namespace(seen, &hints))]
+    vec![Case::new(what).with_fix(hints)]
 }
 
 #[cfg(test)]

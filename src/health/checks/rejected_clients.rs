@@ -19,6 +19,7 @@ use crate::health::resource_limits::update_advice;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
+use crate::text::Text;
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
     applies: |_, _| true,
@@ -87,7 +88,7 @@ fn case(seen: &Observed, logged: &Rejections, found: Persistent) -> Case {
     .with_fix(fix)
 }
 
-fn fix(seen: &Observed, found: &Persistent) -> Option<String> {
+fn fix(seen: &Observed, found: &Persistent) -> Option<Text> {
     let ensemble = seen.ensemble()?;
     let change = match found.reason.limit? {
         Limit::Connections(key) => CONFIG.set_entry(key, found.number?.saturating_mul(2)),
@@ -117,7 +118,8 @@ fn unknown_reason(seen: &Observed) -> Option<String> {
         lines.find_map(|line| seen.launches.setting_that_hides(&pod.name, &line))
     })?;
     Some(format!(
-        "{setting} may keep rejections out of the servers' logs"
+        "{} may keep rejections out of the servers' logs",
+        setting.unscoped()
     ))
 }
 

@@ -12,7 +12,6 @@ use crate::ensemble::settings::access::TLS_SECRET;
 use crate::ensemble::suggestion::command;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -68,7 +67,7 @@ pub(super) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
         let fix = if security.tls_secret.as_ref() == Some(secret) {
             seen.cure(&TLS_SECRET.unset())
         } else if TrustDomain::all_secrets(name).any(|own| own == *secret) {
-            command!("kubectl zk tls rotate {}", name)
+            command!("kubectl zk tls rotate {}", name).into()
         } else {
             return None;
         };
@@ -78,9 +77,7 @@ pub(super) fn harm(seen: &Observed, change: &Change<'_>) -> Vec<Case> {
              certificate, so correct the Secret and wait until the pods load it, or use a \
              certificate of the ensemble's own CA once the clients trust that CA"
         );
-        let case = Case::new(what)
-            .about(ids)
-            .with_fix(in_namespace(seen, &fix));
+        let case = Case::new(what).about(ids).with_fix(fix);
         Some(case.with_severity(Severity::Critical))
     };
     rejections(seen).into_iter().filter_map(case).collect()
@@ -97,8 +94,7 @@ fn rejected_secret(seen: &Observed) -> Vec<Case> {
         };
         let who = servers(ids.iter().copied());
         let case = Case::new(format!("{who} did not load Secret {secret}: {reason}"));
-        (!has_visible_problem(seen, domain))
-            .then(|| case.about(ids).with_fix(in_namespace(seen, &fix)))
+        (!has_visible_problem(seen, domain)).then(|| case.about(ids).with_fix(fix))
     };
     rejections(seen).into_iter().filter_map(case).collect()
 }

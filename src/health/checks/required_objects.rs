@@ -20,12 +20,13 @@ use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::ensemble::suggestion::command;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
+use crate::text::text;
 
 /// Objects are listed by label, so these two cases are indistinguishable.
 const MISSING: &str = "is missing or does not have the ensemble's labels";
@@ -252,13 +253,13 @@ fn bad_intent(seen: &Observed) -> Vec<Case> {
     let what = format!(
         "ConfigMap {name} (the intent) cannot be read, and nothing can be changed until it can: {why}"
     );
-    let edit = in_namespace(seen, &command!("kubectl edit configmap {}", name));
-    let delete = in_namespace(seen, &command!("kubectl delete configmap {}", name));
+    let edit = command!("kubectl edit configmap {}", name);
+    let delete = command!("kubectl delete configmap {}", name);
     let quiet = seen.change.is_none() && seen.leaving.is_empty() && !seen.updating;
     let fix = if quiet && seen.remembered {
-        format!("{delete} && {}", recreate_command(seen))
+        text!("{} && {}", delete, recreate_command(seen))
     } else {
-        edit
+        edit.into()
     };
     vec![Case::new(what).with_fix(fix)]
 }
@@ -301,9 +302,9 @@ pub(super) fn active_members(seen: &Observed) -> impl Iterator<Item = &Member> {
 }
 
 /// Returns the command that recreates missing objects and reverts external edits.
-pub(super) fn reconcile_command(seen: &Observed) -> String {
+pub(super) fn reconcile_command(seen: &Observed) -> Text {
     let update = command!("kubectl zk update {} --force-conflicts", seen.name);
-    in_namespace(seen, &update)
+    update.into()
 }
 
 pub(super) const NO_POLICY: Rule = Rule {
@@ -328,9 +329,10 @@ fn no_policy(seen: &Observed) -> Vec<Case> {
     let is_missing = matches!(&seen.inspection.ingress, Fact::Known(it) if !it.has_own_policy);
     Vec::from_iter(
         (is_missing && is_settled(seen) && restricts_clients(seen)).then(|| {
-            Case::new(format!(
-                "NetworkPolicy {} {MISSING}: {ALLOW_FROM} has no effect",
-                seen.name
+            Case::new(text!(
+                "NetworkPolicy {} {MISSING}: {} has no effect",
+                seen.name,
+                ALLOW_FROM
             ))
             .with_fix(reconcile_command(seen))
         }),

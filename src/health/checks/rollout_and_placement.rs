@@ -15,11 +15,11 @@ use crate::health::checks::required_objects::is_idle;
 use crate::health::failure_domains::Domain;
 use crate::health::failure_domains::has_majority_without;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::text;
 
 pub(super) const UNSEALED: Rule = Rule {
     id: "unsealed",
@@ -98,10 +98,7 @@ fn scaled(seen: &Observed) -> Vec<Case> {
                 "StatefulSet {} has {} replicas: each server's own must have 1",
                 workload.name, workload.replicas
             );
-            let fix = in_namespace(
-                seen,
-                &command!("kubectl scale statefulset {} --replicas 1", workload.name),
-            );
+            let fix = command!("kubectl scale statefulset {} --replicas 1", workload.name);
             Case::new(what).about([id]).with_fix(fix)
         })
         .collect()
@@ -126,12 +123,9 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
     } else {
         format!(", {} not been updated yet", servers_have(&old))
     };
-    let fix = in_namespace(
-        seen,
-        &seen
-            .continue_update_command()
-            .arg_if(is_stuck(seen), "--undo"),
-    );
+    let fix = seen
+        .continue_update_command()
+        .arg_if(is_stuck(seen), "--undo");
     let loss = if seen.is_moving_disks() {
         "; it moves the servers to new disks, so continuing and going back both delete disks, one at a time"
     } else {
@@ -166,16 +160,19 @@ fn old_template(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     }
     let whose = servers(ids.iter().copied());
-    let restart = in_namespace(seen, &command!("kubectl zk restart {}", seen.name));
+    let restart = command!("kubectl zk restart {}", seen.name);
     let (why, fix) = if ids.iter().all(|id| was_marked(&seen.members[id])) {
-        ("a restart or an update is not finished".to_owned(), restart)
+        ("a restart or an update is not finished".into(), restart)
     } else {
         (
-            format!("no restart changed it; if the new one is as it should be: {restart}"),
-            in_namespace(seen, &command!("kubectl zk diff {}", seen.name)),
+            text!(
+                "no restart changed it; if the new one is as it should be: {}",
+                restart
+            ),
+            command!("kubectl zk diff {}", seen.name),
         )
     };
-    let what = format!("the pods of {whose} run an older template: {why}");
+    let what = text!("the pods of {whose} run an older template: {}", why);
     vec![Case::new(what).about(ids).with_fix(fix)]
 }
 
@@ -245,7 +242,7 @@ fn missing_permissions(seen: &Observed) -> Vec<Case> {
         "not everything could be seen; these rights are missing: {}",
         listed(&rights)
     );
-    let role = in_namespace(seen, &command!("kubectl zk rbac status"));
+    let role = command!("kubectl zk rbac status");
     vec![Case::new(what).with_fix(role)]
 }
 

@@ -14,13 +14,13 @@ use crate::health::checks::volumes;
 use crate::health::danger::high_usage_percent;
 use crate::health::election_causes;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::mean_latency;
 use crate::health::mean_latency::SLOW_WRITE_MS;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::text;
 
 pub(super) const FILLING_DISK: Rule = Rule {
     id: "filling-disk",
@@ -43,11 +43,7 @@ fn filling_disk(seen: &Observed) -> Vec<Case> {
             return Some(Case::new(what + ": expand its claim, or delete old files").about([id]));
         }
         let fix = seen.cure(&STORAGE.set(twice));
-        Some(
-            Case::new(what)
-                .about([id])
-                .with_fix(in_namespace(seen, &fix)),
-        )
+        Some(Case::new(what).about([id]).with_fix(fix))
     };
     monitored(seen).filter_map(case).collect()
 }
@@ -115,11 +111,7 @@ fn open_files(seen: &Observed) -> Vec<Case> {
             "server {id} has {open} files and connections open, of at most {most}: then it accepts no more clients"
         );
         let fix = command!("kubectl zk exec {} cons --id {}", seen.name, id);
-        Some(
-            Case::new(what)
-                .about([id])
-                .with_fix(in_namespace(seen, &fix)),
-        )
+        Some(Case::new(what).about([id]).with_fix(fix))
     };
     monitored(seen).filter_map(case).collect()
 }
@@ -170,11 +162,7 @@ fn slow_writes(seen: &Observed) -> Vec<Case> {
             "one in a hundred recent writes through server {id} took {took} ms or longer: its disk or its processor is too slow, or busy with something else"
         );
         let fix = command!("kubectl zk exec {} mntr --id {}", seen.name, id);
-        Some(
-            Case::new(what)
-                .about([id])
-                .with_fix(in_namespace(seen, &fix)),
-        )
+        Some(Case::new(what).about([id]).with_fix(fix))
     };
     let means = mean_latency::cases(seen, |it| it.write_latency, "writes", SLOW_WRITE_MS);
     monitored(seen).filter_map(case).chain(means).collect()
@@ -207,12 +195,12 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
             .then_some((member.id, serves))
     };
     let case = |(id, serves): (ServerId, i64)| {
-        let what = format!(
+        let what = text!(
             "server {id} has served for only {}, but has run for longer: it had no leader before{}{}",
             count(serves / 60, "minute"),
             logged
                 .as_ref()
-                .map(|it| format!("; {}", it.what))
+                .map(|it| text!("; {}", it.what))
                 .unwrap_or_default(),
             coinciding_start(seen, seen.now - serves)
                 .filter(|_| 0 < startup)
@@ -222,7 +210,7 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
         let cure = logged.as_ref().and_then(|it| it.fix.clone());
         Case::new(what)
             .about([id])
-            .with_fix(cure.unwrap_or_else(|| in_namespace(seen, &logs)))
+            .with_fix(cure.unwrap_or_else(|| logs.into()))
     };
     monitored(seen).filter_map(anew).map(case).collect()
 }

@@ -15,10 +15,10 @@ use crate::ensemble::service_address_drift::address_repair_command;
 use crate::ensemble::service_address_drift::is_same_host;
 use crate::ensemble::suggestion;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
 
 pub(super) const UNFINISHED_SCALE: Rule = Rule {
     id: "unfinished-scale",
@@ -169,9 +169,6 @@ fn budget(seen: &Observed, wanted: &Roles, current: &Roles) -> Option<String> {
     none_may_go.then(|| format!("the disruption budget requires {kept} of {count} pods"))
 }
 
-fn scale_command(seen: &Observed, goal: &Ensemble) -> String {
-    in_namespace(
-        seen,
-        &suggestion::scale_command(&seen.name, goal.replicas, goal.observers.into()),
-    )
+fn scale_command(seen: &Observed, goal: &Ensemble) -> Text {
+    suggestion::scale_command(&seen.name, goal.replicas, goal.observers.into()).into()
 }

@@ -27,11 +27,12 @@ use crate::ensemble::observed::security_state::StoredCertificates;
 use crate::ensemble::settings::access::TLS_SECRET;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
+use crate::text::text;
 
 /// The title of the group of these rules, which `tls status` runs.
 pub(crate) const TITLE: &str = "TLS and logins";
@@ -126,15 +127,14 @@ fn external_name(seen: &Observed) -> Option<&String> {
     seen.ensemble()?.security.tls_secret.as_ref()
 }
 
-fn rotate(seen: &Observed, flag: &str) -> String {
-    in_namespace(
-        seen,
-        &command!("kubectl zk tls rotate {}", seen.name).args(flag.split_whitespace()),
-    )
+fn rotate(seen: &Observed, flag: &str) -> Text {
+    command!("kubectl zk tls rotate {}", seen.name)
+        .args(flag.split_whitespace())
+        .into()
 }
 
 /// Returns the command that replaces a certificate that is still usable.
-fn renew(seen: &Observed, secrets: &DomainSecrets) -> String {
+fn renew(seen: &Observed, secrets: &DomainSecrets) -> Text {
     let ca = secrets.ca.as_ref().and_then(TlsSecret::certificate);
     let ca_expires = ca.is_some_and(|it| it.expires_soon(now(seen)));
     if secrets.lacks_cross_certificate() || ca_expires && secrets.retains_old_ca() {
@@ -225,10 +225,8 @@ fn bad_external(seen: &Observed) -> Option<Case> {
         .filter(|_| seen.has_earlier_tls_script() && !seen.updating)
     {
         return Some(
-            Case::new(format!("Secret {name} {why}: {effect}")).with_fix(in_namespace(
-                seen,
-                &command!("kubectl zk update {}", seen.name),
-            )),
+            Case::new(format!("Secret {name} {why}: {effect}"))
+                .with_fix(command!("kubectl zk update {}", seen.name)),
         );
     }
     let why = secret.rejection(now(seen))?;
@@ -296,10 +294,7 @@ pub(crate) fn failing_client_ports(seen: &Observed) -> Vec<Case> {
             servers(ids.iter().copied()),
             consequence(TrustDomain::Client)
         );
-        let logs = in_namespace(
-            seen,
-            &command!("kubectl zk logs {} --id {}", seen.name, first),
-        );
+        let logs = command!("kubectl zk logs {} --id {}", seen.name, first);
         cases.push(Case::new(what).about(ids.clone()).with_fix(logs));
     }
     cases
@@ -481,7 +476,7 @@ fn recorded_expiry(seen: &Observed, verb: &str, period: Range<i64>) -> Vec<Case>
              file once as a user who may read it",
             date(*time)
         ))
-        .with_fix(in_namespace(seen, &record.command(&seen.name)));
+        .with_fix(record.command(&seen.name));
         seen.inspection
             .security()?
             .clients
@@ -501,23 +496,24 @@ fn unless_unused(seen: &Observed, mut case: Case) -> Case {
     if seen.ensemble().is_some_and(|it| {
         it.security.require_auth.is_some() && !it.security.admits_by_certificate()
     }) {
-        case.what
-            .push_str("; a SASL client that uses only its ca.crt is not affected");
+        case.what += "; a SASL client that uses only its ca.crt is not affected";
         case.severity = Some(Severity::Info);
     }
     case
 }
 
 fn client_case(seen: &Observed, client: &ClientSecret, what: &str) -> Case {
-    let renew = in_namespace(seen, &client.renewal(&seen.name));
+    let renew = client.renewal(&seen.name);
     if !client.is_orphan {
         return Case::new(what).with_fix(renew);
     }
     // A renewal would give a deleted user a valid certificate.
-    let delete = in_namespace(seen, &command!("kubectl delete secret {}", client.name));
-    Case::new(format!(
-        "{what}; run `{delete}` if user {} was deleted, and otherwise `{renew}`",
-        client.user
+    let delete = command!("kubectl delete secret {}", client.name);
+    Case::new(text!(
+        "{what}; run `{}` if user {} was deleted, and otherwise `{}`",
+        delete,
+        client.user,
+        renew
     ))
 }
 
@@ -628,9 +624,8 @@ fn outdated_client_addresses(seen: &Observed) -> Vec<Case> {
     let is_outdated =
         seen.ensemble().is_some() && !seen.updating && client_addresses::are_outdated(seen);
     let case = || {
-        Case::new("the client addresses in the member list do not suit the servers").with_fix(
-            in_namespace(seen, &command!("kubectl zk update {}", seen.name)),
-        )
+        Case::new("the client addresses in the member list do not suit the servers")
+            .with_fix(command!("kubectl zk update {}", seen.name))
     };
     Vec::from_iter(is_outdated.then(case))
 }

@@ -16,11 +16,11 @@ use crate::ensemble::observed::server_stage::Stage;
 use crate::ensemble::suggestion::command;
 use crate::health::checks::diverged_data::comparison;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::resource_limits;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::text;
 
 /// The lag above which a server is reported, in transactions. A few hundred are normal under load,
 /// because the servers are not probed at the same instant.
@@ -51,9 +51,13 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
         };
         let limit = resource_limits::low_limit_clause(member, seen).unwrap_or_default();
         let heap = resource_limits::full_heap_clause(member, seen);
-        let what = format!("server {}: {}{limit}{heap}", member.id, trouble.what);
+        let what = text!(
+            "server {}: {}{limit}{heap}",
+            member.id,
+            trouble.description()
+        );
         let raise = resource_limits::raise_command(member, &trouble, seen);
-        let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.suggestion()?)));
+        let fix = raise.or(trouble.fix.clone());
         // The stalled leader prevents the server from joining, so its own fix would not help.
         let fix = fix
             .filter(|_| !(seen.inspection.stalled.is(&true) && member.stage() == Stage::Looking));
@@ -108,7 +112,6 @@ fn not_ready(seen: &Observed) -> Vec<Case> {
             }
             None => command!("kubectl describe pod {}", pod.name),
         };
-        let fix = in_namespace(seen, &fix);
         Some(Case::new(what).about([member.id]).with_fix(fix))
     };
     seen.serving().filter_map(case).collect()
@@ -242,7 +245,6 @@ fn digests(seen: &Observed) -> Vec<Case> {
             } else {
                 command!("kubectl zk exec {} mntr", seen.name)
             };
-            let fix = in_namespace(seen, &fix);
             Case::new(what).about([id]).with_fix(fix)
         })
         .collect()
@@ -298,7 +300,7 @@ fn restarted(seen: &Observed) -> Vec<Case> {
             resource_limits::full_heap_clause(member, seen)
         );
         let fix = resource_limits::oom_fix(pod, seen).filter(|_| end.is_out_of_memory());
-        let fix = fix.unwrap_or_else(|| in_namespace(seen, &pod.crash_logs_command()));
+        let fix = fix.unwrap_or_else(|| pod.crash_logs_command().into());
         let case = Case::new(what).about([member.id]).with_fix(fix);
         Some(if resource_limits::needs_memory(member, seen) {
             case.with_severity(Severity::Warning)
@@ -322,10 +324,7 @@ fn evicted(seen: &Observed) -> Vec<Case> {
     let case = |(id, reasons): (&ServerId, &Vec<String>)| {
         let (count, why) = (reasons.len(), reasons.last()?.trim().trim_end_matches('.'));
         let what = format!("server {id} was evicted {count} times in the last 10 minutes: {why}");
-        let events = in_namespace(
-            seen,
-            &command!("kubectl get events --field-selector reason=Evicted"),
-        );
+        let events = command!("kubectl get events --field-selector reason=Evicted");
         (1 < count).then(|| Case::new(what).about([*id]).with_fix(events))
     };
     match &seen.inspection.evictions {

@@ -20,6 +20,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
 
 pub(super) const KNOWN_DEFECTS: Rule = Rule {
     id: "known-defects",
@@ -104,7 +105,7 @@ fn ineffective_login(seen: &Observed) -> Option<Case> {
 
 /// Returns the command that updates the ensemble's image to `release`, by default the newest known
 /// one.
-fn update_to(seen: &Observed, release: Option<Version>) -> Option<String> {
+fn update_to(seen: &Observed, release: Option<Version>) -> Option<Text> {
     let newest = Version::of_image(DEFAULT_IMAGE);
     let release = release.or(newest)?.to_string();
     let image = image::with_tag(&seen.ensemble()?.image, &release);

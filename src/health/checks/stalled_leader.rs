@@ -25,7 +25,7 @@ fn stalled(seen: &Observed) -> Vec<Case> {
     // Restart only the container: `restart` refuses while a voter is out of sync, and a new pod may
     // get a different template or an empty disk.
     let pod = leader.pod.as_ref().filter(|_| seen.is_managed());
-    let fix = pod.map(|pod| pod.kill_container_command(&seen.namespace));
+    let fix = pod.map(|pod| pod.kill_container_command());
     vec![Case::new(what).about([leader.id]).with_fix(fix)]
 }
 

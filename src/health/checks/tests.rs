@@ -20,11 +20,12 @@ use crate::ensemble::observed::fixture::response_mut;
 use crate::health::assess;
 use crate::health::finding::Finding;
 use crate::health::rule::Rule;
+use crate::text::Text;
 
 /// Formats a finding as `id: what [fix]`.
 fn line(finding: &Finding) -> String {
-    let fix = finding.fix.as_deref().unwrap_or("-");
-    format!("{}: {} [{fix}]", finding.id, finding.what)
+    let fix = finding.fix.as_ref().map_or("-".to_owned(), Text::shown);
+    format!("{}: {} [{fix}]", finding.id, finding.what.shown())
 }
 
 /// Returns the findings of one rule as lines.

@@ -18,7 +18,6 @@ use crate::ensemble::observed::third_party::Properties;
 use crate::ensemble::observed::third_party::Reach;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -40,7 +39,7 @@ fn no_service(seen: &Observed) -> Option<Case> {
             return Some(
                 Case::new(what)
                     .with_severity(Severity::Info)
-                    .with_fix(in_namespace(seen, &command!("kubectl get services"))),
+                    .with_fix(command!("kubectl get services")),
             );
         }
         Reach::NoServer(name, selector) => {
@@ -51,7 +50,7 @@ fn no_service(seen: &Observed) -> Option<Case> {
             format!("its port {port} leads to no port of the servers' pods"),
         ),
     };
-    let describe = in_namespace(seen, &command!("kubectl describe service {}", name));
+    let describe = command!("kubectl describe service {}", name);
     Some(
         Case::new(format!(
             "clients cannot connect through Service {name}: {why}"
@@ -97,10 +96,7 @@ fn unsafe_drain(seen: &Observed) -> Option<Case> {
     let what = format!(
         "{why}, draining nodes may evict {evicted} voters at once; the ensemble survives the loss of {survives}"
     );
-    Some(Case::new(what).with_fix(in_namespace(
-        seen,
-        &command!("kubectl get poddisruptionbudgets"),
-    )))
+    Some(Case::new(what).with_fix(command!("kubectl get poddisruptionbudgets")))
 }
 
 /// Returns how many voters can be evicted at once. The API server never evicts a pod that several

@@ -9,7 +9,6 @@ use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::suggestion::command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -46,7 +45,7 @@ fn unstable(seen: &Observed) -> Vec<Case> {
             member.id,
             stayed.as_secs()
         );
-        let check = in_namespace(seen, &command!("kubectl zk check {}", seen.name));
+        let check = command!("kubectl zk check {}", seen.name);
         Some(Case::new(what).about([member.id]).with_fix(check))
     };
     seen.members.values().filter_map(case).collect()

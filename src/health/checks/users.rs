@@ -22,7 +22,6 @@ use crate::ensemble::suggestion::command;
 use crate::health::checks::diverged_data::DIVERGED_DATA;
 use crate::health::declaration::Change;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
@@ -168,10 +167,7 @@ pub(crate) fn problem(seen: &Observed, user: &str) -> Option<Case> {
     }
     if login(seen, user).is_some_and(|it| it.is_deleting) {
         let what = format!("the deletion of user {user} is unfinished: it may still have access");
-        let fix = in_namespace(
-            seen,
-            &command!("kubectl zk user delete {} {}", seen.name, user),
-        );
+        let fix = command!("kubectl zk user delete {} {}", seen.name, user);
         return Some(
             Case::new(what)
                 .with_fix(fix)
@@ -199,7 +195,7 @@ pub(crate) fn problem(seen: &Observed, user: &str) -> Option<Case> {
             if goal.user == user
                 && !(is_lost(seen, user) && goal.action == UserAction::DropOldPassword) =>
         {
-            case.with_fix(in_namespace(seen, &goal.command(&seen.name)))
+            case.with_fix(goal.command(&seen.name))
         }
         _ => case,
     })
@@ -231,7 +227,7 @@ fn locked_out(seen: &Observed, user: &str) -> Option<Case> {
     );
     Some(
         Case::new(what)
-            .with_fix(in_namespace(seen, &create_command(seen, user)))
+            .with_fix(create_command(seen, user))
             .with_severity(Severity::Warning),
     )
 }
@@ -267,7 +263,7 @@ fn unusable(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Case {
         "Secret {} {problem}: {consequence}",
         name.user_secret(user)
     ))
-    .with_fix(in_namespace(seen, &fix))
+    .with_fix(fix)
     .with_severity(severity)
 }
 
@@ -288,7 +284,7 @@ fn not_loaded(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Optio
     let named = |ids: &BTreeSet<ServerId>| servers(ids.iter().copied());
     let warning = |what: String| {
         Case::new(what)
-            .with_fix(in_namespace(seen, &update))
+            .with_fix(&update)
             .with_severity(Severity::Warning)
     };
     let is_outdated = secret.is_some_and(|it| Some(it.revision) != revision);
@@ -300,7 +296,7 @@ fn not_loaded(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Optio
             let what = format!(
                 "Secret {secret_name} has a password with `${{`: a server that restarts with its present start script can crash"
             );
-            Case::new(what).with_fix(in_namespace(seen, &update))
+            Case::new(what).with_fix(&update)
         } else if revision.is_none() && login(seen, user).is_none() {
             let ids = &templates | &pods;
             warning(format!(
@@ -332,7 +328,7 @@ fn not_loaded(seen: &Observed, user: &str, secret: Option<&UserSecret>) -> Optio
                 named(&refused)
             ))
             .about(refused)
-            .with_fix(in_namespace(seen, &command!("kubectl zk restart {}", name)))
+            .with_fix(command!("kubectl zk restart {}", name))
         } else {
             return None;
         },
@@ -366,7 +362,7 @@ fn old_password(seen: &Observed) -> Vec<Case> {
             "the old password of user {user} still matches its ACLs; drop it once every client \
              has the new one"
         ))
-        .with_fix(in_namespace(seen, &drop))
+        .with_fix(drop)
     };
     rotating.map(case).collect()
 }

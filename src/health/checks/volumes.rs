@@ -17,11 +17,12 @@ use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Preconditions;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
+use crate::text::text;
 
 pub(super) const DATA_IN_PODS: Rule = Rule {
     id: "data-in-pods",
@@ -136,23 +137,17 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
         ..ChangeGoal::of(Operation::Quorum)
     }
     .suggestion(&seen.name);
-    vec![
-        Case::new(what)
-            .about(new)
-            .with_fix(repair.map(|it| in_namespace(seen, &it))),
-    ]
+    vec![Case::new(what).about(new).with_fix(repair.map(Text::from))]
 }
 
 /// Reports the loss of all disks, if the ensemble is sealed and its claims are visible.
 fn all_lost(seen: &Observed, voters: Vec<ServerId>) -> Option<Case> {
     let has_disks = seen.ensemble().is_some_and(|it| !it.is_ephemeral());
     let is_known = seen.missing_rights.is_empty() && seen.sealed.is(&true) && seen.change.is_none();
-    let restore = in_namespace(
-        seen,
-        &command!("kubectl zk restore {} --from FILE", seen.name),
-    );
-    let what = format!(
-        "the disks of all servers are gone or were replaced: unless they were filled since, no quorum can form; bring the old disks back, or restore a backup: {restore}"
+    let restore = command!("kubectl zk restore {} --from FILE", seen.name);
+    let what = text!(
+        "the disks of all servers are gone or were replaced: unless they were filled since, no quorum can form; bring the old disks back, or restore a backup: {}",
+        restore
     );
     let is_lost = has_disks && is_known && !voters.is_empty() && seen.mismatched_disks().is_empty();
     is_lost.then(|| Case::new(what).about(voters))
@@ -187,7 +182,7 @@ fn unmarked_disk(seen: &Observed) -> Vec<Case> {
         "the {disk} of {} {is} not marked as this ensemble's yet: without a quorum {it} would count as empty",
         servers(ids.iter().copied())
     );
-    let fix = in_namespace(seen, &command!("kubectl zk create {}", seen.name));
+    let fix = command!("kubectl zk create {}", seen.name);
     vec![Case::new(what).about(ids).with_fix(fix)]
 }
 
@@ -223,7 +218,7 @@ fn more_room(
     seen: &Observed,
     id: ServerId,
     volume: &Volume,
-) -> Option<(&'static str, Option<String>)> {
+) -> Option<(&'static str, Option<Text>)> {
     let ensemble = seen.ensemble().filter(|_| volume.path == "/data")?;
     let size: Quantity = seen.members.get(&id)?.claim.as_ref()?.size.parse().ok()?;
     let twice = Quantity::from_mebibytes(2 * size.mebibytes());
@@ -248,7 +243,7 @@ fn more_room(
             larger.with(Consent::ReplaceDisks),
         ),
     };
-    Some((note, Some(in_namespace(seen, &seen.cure(&change)))))
+    Some((note, Some(seen.cure(&change))))
 }
 
 #[cfg(test)]

@@ -9,7 +9,6 @@ use crate::ensemble::observed::inspection::Znodes;
 use crate::ensemble::suggestion::command;
 use crate::health::danger::high_usage_percent;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::max_buffer::list_size;
 use crate::health::max_buffer::raise_buffer_command;
@@ -101,7 +100,7 @@ fn open_user_znodes(seen: &Observed) -> Vec<Case> {
             path,
             user
         );
-        Case::new(what).with_fix(in_namespace(seen, &fix))
+        Case::new(what).with_fix(fix)
     };
     tops.take(MAX_LISTED_PATHS).map(case).collect()
 }
@@ -233,7 +232,7 @@ mod tests {
             .tops = vec![("/solr/a".to_owned(), "solr".to_owned())];
         let found = OPEN_USER_ZNODES.findings(&seen);
         assert_eq!(
-            format!("{}: {}", found[0].id, found[0].what),
+            format!("{}: {}", found[0].id, found[0].what.shown()),
             "open-user-znodes: anyone who can reach a server may read or change /solr/a, below a path of user solr"
         );
     }

@@ -15,10 +15,10 @@ use crate::health::checks::required_objects::is_settled;
 use crate::health::failure_domains::Domain;
 use crate::health::failure_domains::has_majority_without;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
 
 pub(super) const ONE_ZONE: Rule = Rule {
     id: "one-zone",
@@ -60,7 +60,7 @@ pub(super) fn blocked_peers(seen: &Observed) -> Vec<Case> {
         names.join(", ")
     );
     let describe = command!("kubectl describe networkpolicy").args(names);
-    vec![Case::new(what).with_fix(in_namespace(seen, &describe))]
+    vec![Case::new(what).with_fix(describe)]
 }
 
 pub(super) const BLOCKED_CLIENTS: Rule = Rule {
@@ -96,16 +96,18 @@ fn blocked_clients(seen: &Observed) -> Vec<Case> {
         || ensemble.network_policy_mode != Some(PolicyMode::Isolated);
     let update = command!("kubectl zk update {}", seen.name);
     let fix = if ingress.is_name_taken {
-        command!("kubectl describe networkpolicy").args(names)
+        command!("kubectl describe networkpolicy")
+            .args(names)
+            .into()
     } else if ensemble.network_policy && should_admit {
         // The ensemble's own policy was edited or deleted.
-        update.args(["--force-conflicts"])
+        update.args(["--force-conflicts"]).into()
     } else if ingress.isolating.is_empty() {
         seen.cure(&NETWORK_POLICY.set("auto"))
     } else {
         seen.cure(&ALLOW_FROM.set_list([&seen.namespace]))
     };
-    vec![Case::new(what).with_fix(in_namespace(seen, &fix))]
+    vec![Case::new(what).with_fix(fix)]
 }
 
 pub(super) const OPEN_QUORUM_PORTS: Rule = Rule {
@@ -134,7 +136,7 @@ fn open_quorum_ports(seen: &Observed) -> Vec<Case> {
                 "{risk}, because these NetworkPolicies admit them: {}",
                 exposing.join(", ")
             ))
-            .with_fix(in_namespace(seen, &describe)),
+            .with_fix(describe),
         ]
     } else if ingress.has_own_policy || !ingress.isolating.is_empty() {
         Vec::new()
@@ -179,7 +181,7 @@ fn policy_mode(seen: &Observed) -> Vec<Case> {
     vec![Case::new(message).with_fix(detect_mode_command(seen))]
 }
 
-fn detect_mode_command(seen: &Observed) -> String {
+fn detect_mode_command(seen: &Observed) -> Text {
     seen.advice(&NETWORK_POLICY.set("auto").urgent())
 }
 

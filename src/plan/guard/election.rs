@@ -12,6 +12,8 @@ use crate::health::checks::init_limit;
 use crate::health::running;
 use crate::plan::observation_queries::voters;
 use crate::plan::step::Step;
+use crate::text::Text;
+use crate::text::text;
 
 /// An election that a plan will cause.
 pub(crate) struct Election {
@@ -73,19 +75,19 @@ impl Election {
     }
 
     /// Describes the danger that the followers give up on the next leader, with its cure.
-    pub(crate) fn danger(&self, seen: &Observed) -> Option<String> {
+    pub(crate) fn danger(&self, seen: &Observed) -> Option<Text> {
         let case = init_limit::case(seen, self.servers.iter())?;
         let present = seen.ensemble()?.init_timeout();
         let cure = match &self.wanted {
             Some(it) if init_limit::case(seen, [it].into_iter()).is_none() => {
-                Some("; the elections after this update have the new limit".to_owned())
+                Some("; the elections after this update have the new limit".into())
             }
             Some(it) if it.init_timeout() != present => {
-                case.fix.map(|it| format!("; use this limit instead: {it}"))
+                case.fix.map(|it| text!("; use this limit instead: {}", it))
             }
-            _ => case.fix.map(|it| format!("; raise it first: {it}")),
+            _ => case.fix.map(|it| text!("; raise it first: {}", it)),
         };
-        Some(format!(
+        Some(text!(
             "this command causes an election, and {}{}",
             case.what,
             cure.unwrap_or_default()

@@ -6,8 +6,6 @@ use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
-use crate::ensemble::suggestion::Suggestion;
-use crate::health::finding::in_namespace;
 use crate::plan::durable_majority_checks::affected_voters;
 use crate::plan::incident::commands;
 use crate::plan::incident::disks;
@@ -16,6 +14,7 @@ use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::servers;
 use crate::plan::rolling::canary::DROPPED_OUT;
 use crate::plan::rolling::unresponsive::is_loading;
+use crate::text::text;
 
 /// Seconds within which a server with working settings joins, unless it is loading its data.
 const JOIN_SECS: i64 = 120;
@@ -36,7 +35,7 @@ pub(super) fn before_going_back(seen: &Observed) -> Option<NextStep> {
     let outage = disks::last_resort(seen).map(with_warning);
     let restart = servers::hung(seen).map(|step| match outage.clone() {
         Some(it) => step.otherwise(
-            format!("if it hangs again, {}", it.action.description),
+            text!("if it hangs again, {}", it.action.description),
             it.action.command,
         ),
         None => step,
@@ -52,25 +51,22 @@ pub(super) fn before_going_back(seen: &Observed) -> Option<NextStep> {
 pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
     let member = broken_by_update(seen)?;
     let update = seen.continue_update_command();
-    let undo = in_namespace(seen, &update.clone().args(["--undo"]));
+    let undo = update.clone().args(["--undo"]);
     let mut step = servers::step(seen, member, "go back to the settings before the update");
     if has_dropped_out(seen, member) {
-        step.cause = format!("server {}: {DROPPED_OUT}", member.id);
+        step.cause = text!("server {}: {DROPPED_OUT}", member.id);
     }
-    step.cause = format!("an update has failed: {}", step.cause);
+    step.cause = text!("an update has failed: {}", step.cause);
     let fix = member.trouble(seen).and_then(|it| it.fix);
-    let (other, command) = match fix.filter(|it| it.starts_with(&update.unscoped())) {
-        Some(fix) => ("correct the settings", Suggestion::quoted(fix)),
+    let (other, command) = match fix.filter(|it| it.unscoped().starts_with(&update.unscoped())) {
+        Some(fix) => ("correct the settings", fix),
         None if seen.has_dropped_out(member) => (
             "if the settings were not the cause, continue the update",
-            update.args(["--force"]),
+            update.args(["--force"]).into(),
         ),
-        None => ("remove the cause, and continue the update", update),
+        None => ("remove the cause, and continue the update", update.into()),
     };
-    Some(
-        step.command(undo)
-            .otherwise(other, in_namespace(seen, &command)),
-    )
+    Some(step.command(undo).otherwise(other, command))
 }
 
 /// A server that has since met another fault needs the cure of that one.
@@ -152,7 +148,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
     };
     let step = NextStep::new(found.what, "finish that change").command(found.fix?);
     Some(match back {
-        Some(back) => step.otherwise("go back", in_namespace(seen, &back)),
+        Some(back) => step.otherwise("go back", back),
         None => step,
     })
 }
@@ -169,7 +165,7 @@ pub(super) fn curing_update(seen: &Observed) -> Option<NextStep> {
         member,
         "finish the update, which has not reached it yet",
     );
-    Some(step.command(in_namespace(seen, &seen.continue_update_command())))
+    Some(step.command(seen.continue_update_command()))
 }
 
 /// A server needs no cure if the unfinished scale removes it.

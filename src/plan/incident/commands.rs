@@ -15,8 +15,7 @@ use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::suggestion::command;
 use crate::health::checks::pending_changes::create_as_observed;
-use crate::health::finding::in_namespace;
-use crate::health::finding::recreate_suggestion;
+use crate::health::finding::recreate_command;
 use crate::plan::conflict;
 use crate::plan::conflict::Resolution;
 use crate::plan::durable_majority_checks;
@@ -28,8 +27,10 @@ use crate::plan::rolling::update;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
 use crate::plan::step::Next;
+use crate::text::Text;
+use crate::text::ToText as _;
 
-pub(super) fn replace(seen: &Observed, id: ServerId) -> Option<String> {
+pub(super) fn replace(seen: &Observed, id: ServerId) -> Option<Text> {
     let goal = replace::Goal {
         id,
         may_empty: true,
@@ -40,17 +41,17 @@ pub(super) fn replace(seen: &Observed, id: ServerId) -> Option<String> {
 }
 
 /// Replaces a stale leader, which ends its writes, and then its followers.
-pub(crate) fn replace_stale_side(seen: &Observed) -> Option<String> {
+pub(crate) fn replace_stale_side(seen: &Observed) -> Option<Text> {
     let stale = seen.stale_side()?;
     let mut ids = Vec::from_iter(stale.servers);
     ids.sort_by_key(|id| *id != stale.leader);
-    let commands: Option<Vec<String>> = ids.into_iter().map(|id| replace(seen, id)).collect();
-    Some(commands?.join(" && "))
+    let commands: Option<Vec<Text>> = ids.into_iter().map(|id| replace(seen, id)).collect();
+    Some(Text::join(commands?, " && "))
 }
 
 /// Returns the replaceable servers that are losing their disks, and their commands. A server that is
 /// down comes first, and the leader last.
-pub(super) fn replace_losing_disks(seen: &Observed) -> (Vec<ServerId>, Vec<String>) {
+pub(super) fn replace_losing_disks(seen: &Observed) -> (Vec<ServerId>, Vec<Text>) {
     let mut losing: Vec<ServerId> = seen.losing_disks().into_iter().collect();
     let leader = seen.leader().map(|(it, _)| it.id);
     losing.sort_by_key(|id| (seen.response_of(*id).is_some(), Some(*id) == leader));
@@ -85,25 +86,22 @@ pub(super) fn has_other_fault(seen: &Observed) -> bool {
 }
 
 /// Waits for the servers only if they can all start.
-pub(super) fn create(seen: &Observed) -> String {
-    let create = recreate_suggestion(seen).arg_if(has_other_fault(seen), "--no-wait");
-    in_namespace(seen, &create)
+pub(super) fn create(seen: &Observed) -> Text {
+    let create = recreate_command(seen).arg_if(has_other_fault(seen), "--no-wait");
+    create.into()
 }
 
 /// Gives up the data. `delete` asks first.
-pub(super) fn start_over(seen: &Observed) -> String {
+pub(super) fn start_over(seen: &Observed) -> Text {
     let export = seen
         .ensemble()
         .map(|_| command!("kubectl zk export {}", seen.name));
     let delete = command!("kubectl zk delete {} --delete-data", seen.name);
     let commands = export.into_iter().chain([delete, create_as_observed(seen)]);
-    commands
-        .map(|it| in_namespace(seen, &it))
-        .collect::<Vec<_>>()
-        .join(" && ")
+    Text::join(commands, " && ")
 }
 
-pub(super) fn restart(seen: &Observed) -> Option<String> {
+pub(super) fn restart(seen: &Observed) -> Option<Text> {
     begins(&restart::next(
         &restart::Targets::All,
         seen,
@@ -112,7 +110,7 @@ pub(super) fn restart(seen: &Observed) -> Option<String> {
     unless_blocked(seen, &ChangeGoal::of(Operation::Restart))
 }
 
-pub(super) fn scale(seen: &Observed, voters: usize, observers: usize) -> Option<String> {
+pub(super) fn scale(seen: &Observed, voters: usize, observers: usize) -> Option<Text> {
     let goal = scale::Goal {
         voters: Size::try_from(u8::try_from(voters).ok()?).ok()?,
         observers: u8::try_from(observers).ok()?,
@@ -121,20 +119,17 @@ pub(super) fn scale(seen: &Observed, voters: usize, observers: usize) -> Option<
     let next = |seen: &Observed, run: &Run| scale::next(goal, seen, run);
     simulate::plan(seen.clone(), Run::default(), next).ok()?;
     unless_blocked(seen, &ChangeGoal::of(Operation::Scale))?;
-    Some(in_namespace(
-        seen,
-        &scale_back_command(seen, voters, observers),
-    ))
+    Some(scale_back_command(seen, voters, observers).into())
 }
 
 /// Ends an unfinished scale at the size of the committed member list.
-pub(super) fn scale_to_committed(seen: &Observed) -> Option<String> {
+pub(super) fn scale_to_committed(seen: &Observed) -> Option<Text> {
     let list = seen.committed().filter(|_| seen.is_scaling())?;
     scale(seen, list.voters().count(), list.observers().count())
 }
 
 /// Returns to the committed member list, if that moves no vote.
-pub(super) fn abandon_scale(seen: &Observed) -> Option<String> {
+pub(super) fn abandon_scale(seen: &Observed) -> Option<Text> {
     let list = seen.committed()?;
     let ids = list
         .voters()
@@ -147,45 +142,43 @@ pub(super) fn abandon_scale(seen: &Observed) -> Option<String> {
 }
 
 /// A cure cannot wait for a commit, so this is a command even if a file manages the ensemble.
-pub(super) fn update(seen: &Observed, change: &SettingChange) -> Option<String> {
+pub(super) fn update(seen: &Observed, change: &SettingChange) -> Option<Text> {
     let current = Some(Box::new(seen.ensemble()?.clone()));
     let changes = update::Changes {
         have: current.clone(),
         desired: current,
-        intent: vec![change.to_string()],
+        intent: vec![change.to_text().unscoped()],
         objects: vec![seen.name.intent()],
         ..update::Changes::default()
     };
     begins(&update::next(&changes, seen, &Run::default()))?;
     unless_blocked(seen, &ChangeGoal::of(Operation::Update))?;
     let command = change.command(&seen.name);
-    Some(in_namespace(
-        seen,
-        &command.arg_if(seen.is_moving_disks(), "--replace-disks"),
-    ))
+    Some(
+        command
+            .arg_if(seen.is_moving_disks(), "--replace-disks")
+            .into(),
+    )
 }
 
 /// Also names the servers that have no disk, such as those that a scale has yet to start.
-pub(super) fn repair_quorum(seen: &Observed, mut lost: BTreeSet<ServerId>) -> Option<String> {
+pub(super) fn repair_quorum(seen: &Observed, mut lost: BTreeSet<ServerId>) -> Option<Text> {
     let desired = seen.ensemble()?.roles().into_keys();
     lost.extend(desired.filter(|id| !seen.disks.contains(id)));
     reseed(seen, Operation::Quorum, lost)
 }
 
-pub(super) fn restore(seen: &Observed) -> Option<String> {
+pub(super) fn restore(seen: &Observed) -> Option<Text> {
     reseed(seen, Operation::Restore, BTreeSet::new())
         .filter(|_| restore::unsaved_disk_refusal(seen).is_none())
 }
 
 /// The lease of a killed command expires within the timeout.
-pub(super) fn wait(seen: &Observed) -> String {
-    in_namespace(
-        seen,
-        &command!("kubectl zk status {} --wait --timeout 90s", seen.name),
-    )
+pub(super) fn wait(seen: &Observed) -> Text {
+    command!("kubectl zk status {} --wait --timeout 90s", seen.name).into()
 }
 
-fn reseed(seen: &Observed, verb: Operation, lost: BTreeSet<ServerId>) -> Option<String> {
+fn reseed(seen: &Observed, verb: Operation, lost: BTreeSet<ServerId>) -> Option<Text> {
     let (goal, command) = of_servers(seen, verb, lost)?;
     restore::refusal(&goal, seen).is_none().then_some(command)
 }
@@ -194,7 +187,7 @@ fn of_servers(
     seen: &Observed,
     verb: Operation,
     servers: BTreeSet<ServerId>,
-) -> Option<(ChangeGoal, String)> {
+) -> Option<(ChangeGoal, Text)> {
     let goal = ChangeGoal {
         servers,
         ..ChangeGoal::of(verb)
@@ -207,9 +200,9 @@ fn begins(next: &Next) -> Option<()> {
     matches!(next, Next::Do(_)).then_some(())
 }
 
-fn unless_blocked(seen: &Observed, goal: &ChangeGoal) -> Option<String> {
+fn unless_blocked(seen: &Observed, goal: &ChangeGoal) -> Option<Text> {
     match conflict::resolve_observed(goal, seen) {
         Resolution::Refused(_) => None,
-        _ => Some(in_namespace(seen, &goal.suggestion(&seen.name)?)),
+        _ => Some(goal.suggestion(&seen.name)?.into()),
     }
 }

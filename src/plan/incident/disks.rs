@@ -27,6 +27,8 @@ use crate::plan::incident::volume_commands;
 use crate::plan::members::unfinished::has_pending_joiner;
 use crate::plan::restore;
 use crate::plan::rolling::unresponsive::is_loading;
+use crate::text::Text;
+use crate::text::text;
 
 const ASK_FOR_RETAIN: &str = "ask the cluster's administrator to run status and follow its steps, \
     which need the rights to get and patch PersistentVolumes";
@@ -83,7 +85,7 @@ pub(crate) fn before_stopping(seen: &Observed) -> Option<NextStep> {
         .find_map(|step| step(seen))
 }
 
-fn step(seen: &Observed, action: impl Into<String>) -> NextStep {
+fn step(seen: &Observed, action: impl Into<Text>) -> NextStep {
     let going = seen.losing_disks();
     let (claims, are, them) = match going.len() {
         1 => ("claim", "is", "it"),
@@ -97,7 +99,7 @@ fn step(seen: &Observed, action: impl Into<String>) -> NextStep {
 }
 
 fn after_backup(seen: &Observed, action: &str) -> NextStep {
-    let backup = command!("kubectl zk backup {}", seen.name).in_namespace(&seen.namespace);
+    let backup = command!("kubectl zk backup {}", seen.name);
     step(seen, format!("take a backup, and then {action}")).command(backup)
 }
 
@@ -142,7 +144,7 @@ fn seal(seen: &Observed) -> Option<NextStep> {
     Some(
         commands
             .iter()
-            .map(|it| it.in_namespace(&seen.namespace))
+            .map(Text::from)
             .fold(step, NextStep::command),
     )
 }
@@ -268,11 +270,11 @@ fn copy_name(seen: &Observed, of: &str) -> String {
     format!("{}-{of}-rescue.tgz", seen.namespace)
 }
 
-fn restore_from(seen: &Observed, file: &str) -> String {
+fn restore_from(seen: &Observed, file: &str) -> Text {
     // Without a leader, the copy takes the place of the safety backup.
     command!("kubectl zk restore {} --from {}", seen.name, file)
         .arg_if(seen.leader().is_none(), "--no-backup")
-        .in_namespace(&seen.namespace)
+        .into()
 }
 
 /// The last resort of a serving ensemble, which needs no right outside its namespace.
@@ -300,10 +302,10 @@ fn restore_in_place(seen: &Observed) -> Option<NextStep> {
     let action = "stop the clients, because later writes are lost, and then move the data to new \
         disks through a backup";
     let step = step(seen, action)
-        .command(backup.in_namespace(&seen.namespace))
+        .command(backup)
         .command(back)
         .command(restore_from(seen, &file));
-    Some(step.otherwise(format!("to avoid the outage, {ASK_FOR_RETAIN}"), None))
+    Some(step.otherwise_ask(format!("to avoid the outage, {ASK_FOR_RETAIN}")))
 }
 
 fn has_intact_disk(member: &Member, seen: &Observed) -> bool {
@@ -335,10 +337,10 @@ fn salvage(seen: &Observed) -> Option<NextStep> {
             command!("kubectl exec {} -c {}", pod.name, pod.container),
             command!("kubectl zk backup {} --from - -o {}", seen.name, file),
         ]
-        .map(|it| it.in_namespace(&seen.namespace));
+        .map(Text::from);
         Some((
             file,
-            format!("{exec} -- tar -C /data -cz version-2 | {backup}"),
+            text!("{} -- tar -C /data -cz version-2 | {}", exec, backup),
         ))
     };
     let (files, copies): (Vec<_>, Vec<_>) = seen.members.values().filter_map(copy).unzip();
@@ -359,15 +361,15 @@ fn salvage(seen: &Observed) -> Option<NextStep> {
             seen,
             format!("copy the readable disks, and {ASK_FOR_RETAIN}"),
         )
-        .command(copies.join(" && ")),
+        .command(Text::join(&copies, " && ")),
         [file] => step(
             seen,
             "if the other servers cannot return, copy the last disk and restore it",
         )
-        .command(copies.concat())
+        .command(Text::join(&copies, ""))
         .command(restore_from(seen, file)),
         _ => step(seen, "copy the disks")
-            .command(copies.join(" && "))
+            .command(Text::join(&copies, " && "))
             .otherwise(
                 "if you have the copies, restore the one with the latest transaction",
                 restore_from(seen, "FILE"),
@@ -427,7 +429,7 @@ pub(super) fn denied_writes(seen: &Observed) -> Option<NextStep> {
     let update = command!("kubectl zk update {} --pod-template FILE", seen.name);
     let step = NextStep::new(cause, action).otherwise(
         "add an init container that mounts the volume named data, and runs chown on it as root",
-        update.in_namespace(&seen.namespace),
+        update,
     );
     Some(step.explains(&["server-down"]).about(ids))
 }

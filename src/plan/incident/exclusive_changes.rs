@@ -9,7 +9,6 @@ use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
-use crate::health::finding::in_namespace;
 use crate::plan::incident::commands;
 use crate::plan::incident::lost_quorum;
 use crate::plan::incident::next_step::NextStep;
@@ -27,7 +26,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         "{}, but its command is no longer running",
         change.describe(seen.now)
     );
-    let finish = in_namespace(seen, &change.aim.suggestion(&seen.name)?);
+    let finish = change.aim.suggestion(&seen.name)?;
     if verb == Operation::Quorum
         && change.seeded.is_none()
         && let Some(member) =
@@ -49,10 +48,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
     });
     if let Some(back) = back {
         let step = NextStep::new(cause, "start the servers again with the data that they had");
-        return Some(
-            step.command(in_namespace(seen, &back))
-                .otherwise("finish that change", finish),
-        );
+        return Some(step.command(back).otherwise("finish that change", finish));
     }
     let has_failed = change.aim.desired.as_deref() == Some(NO_USABLE_DISK)
         || change.seeded.is_some() && !may_have_data(seen, ServerId::any(1), Claim::lasts);

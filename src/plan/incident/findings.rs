@@ -8,6 +8,7 @@ use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::plan::incident::commands;
 use crate::plan::incident::next_step::NextStep;
+use crate::text::Text;
 
 /// Seconds within which a server normally starts and joins.
 const START_SECS: i64 = 60;
@@ -113,8 +114,12 @@ pub(super) fn gravest(seen: &Observed) -> Option<NextStep> {
 fn diagnosis(found: Finding) -> Option<NextStep> {
     let fix = found.fix?;
     // Where a file manages the ensemble, the fix may be an edit.
-    let step = if fix.starts_with("kubectl ") {
-        NextStep::new(found.what, "run this command").command(fix)
+    let step = if fix.unscoped().starts_with("kubectl ") {
+        NextStep::new(
+            found.what,
+            Text::flags_or_file("run this command", "do this"),
+        )
+        .command(fix)
     } else {
         NextStep::new(found.what, fix)
     };

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
 use crate::health::finding::Finding;
+use crate::text::Text;
+use crate::text::text;
 
 /// The findings whose commands work only in the right order, so that each waits for its own step.
 const ORDERED: [&str; 8] = [
@@ -21,16 +23,16 @@ const ORDERED: [&str; 8] = [
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Action {
     /// What it does, and any condition that only a person can know.
-    pub(crate) description: String,
+    pub(crate) description: Text,
     /// One line for a shell. A request to the cluster's administrator may have none.
-    pub(crate) command: Option<String>,
+    pub(crate) command: Option<Text>,
 }
 
 /// The root cause of an incident, and what to do about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[must_use]
 pub(crate) struct NextStep {
-    pub(crate) cause: String,
+    pub(crate) cause: Text,
     pub(crate) action: Action,
     /// What to do if the condition of `action` does not hold.
     pub(crate) alternative: Option<Action>,
@@ -45,7 +47,7 @@ pub(crate) struct NextStep {
 }
 
 impl NextStep {
-    pub(crate) fn new(cause: impl Into<String>, action: impl Into<String>) -> Self {
+    pub(crate) fn new(cause: impl Into<Text>, action: impl Into<Text>) -> Self {
         Self {
             cause: cause.into(),
             action: Action {
@@ -60,23 +62,32 @@ impl NextStep {
         }
     }
 
-    /// Adds a rendered command, which runs only if those before it succeed.
-    pub(crate) fn command(mut self, command: impl Into<Option<String>>) -> Self {
-        let commands = self.action.command.into_iter().chain(command.into());
-        self.action.command = commands.reduce(|first, second| format!("{first} && {second}"));
+    /// Adds a command, which runs only if those before it succeed.
+    pub(crate) fn command(mut self, command: impl Into<Text>) -> Self {
+        let commands = self
+            .action
+            .command
+            .into_iter()
+            .chain(command.into().non_empty());
+        self.action.command = commands.reduce(|first, second| text!("{} && {}", first, second));
         self
     }
 
     pub(crate) fn otherwise(
         mut self,
-        description: impl Into<String>,
-        command: impl Into<Option<String>>,
+        description: impl Into<Text>,
+        command: impl Into<Text>,
     ) -> Self {
         self.alternative = Some(Action {
             description: description.into(),
-            command: command.into(),
+            command: command.into().non_empty(),
         });
         self
+    }
+
+    /// Adds an alternative that only another person can take.
+    pub(crate) fn otherwise_ask(self, request: impl Into<Text>) -> Self {
+        self.otherwise(request, Text::default())
     }
 
     pub(crate) fn explains(mut self, findings: &[&'static str]) -> Self {
@@ -101,7 +112,8 @@ impl NextStep {
 
     /// Whether the finding adds nothing to the cause.
     pub(crate) fn repeats(&self, finding: &Finding) -> bool {
-        self.cause.contains(&finding.what) || self.is_summary && self.has_symptom(finding)
+        self.cause.unscoped().contains(&finding.what.unscoped())
+            || self.is_summary && self.has_symptom(finding)
     }
 
     /// Whether the step takes the place of the finding's own command.
@@ -117,12 +129,12 @@ impl NextStep {
     }
 
     /// Returns the step as the hints of an error.
-    pub(crate) fn hints(&self) -> Vec<String> {
+    pub(crate) fn hints(&self) -> Vec<Text> {
         let line = |label: &str, action: &Action| match &action.command {
-            Some(command) => format!("{label}: {}: {command}", action.description),
-            None => format!("{label}: {}", action.description),
+            Some(command) => text!("{label}: {}: {}", action.description, command),
+            None => text!("{label}: {}", action.description),
         };
-        let mut hints = vec![format!("cause: {}", self.cause), line("next", &self.action)];
+        let mut hints = vec![text!("cause: {}", self.cause), line("next", &self.action)];
         hints.extend(self.alternative.iter().map(|it| line("otherwise", it)));
         hints
     }

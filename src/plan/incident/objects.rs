@@ -7,7 +7,6 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::drift::restore_labels_command;
 use crate::ensemble::observed::known_or_hidden::Fact;
-use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::plan::incident::commands;
 use crate::plan::incident::findings;
@@ -24,7 +23,7 @@ pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
         .or_else(|| {
             let action = "correct that first, because no other command works";
             let mut step = findings::step(seen, &["no-intent", "bad-intent"], action)?;
-            if step.action.command == Some(recreate_command(seen)) {
+            if step.action.command == Some(recreate_command(seen).into()) {
                 step.action.command = Some(commands::create(seen));
             }
             Some(step)
@@ -47,7 +46,7 @@ fn unlabelled_stateful_sets(seen: &Observed) -> Option<NextStep> {
     }
     let cause = format!("the ensemble's labels are missing on {}", sets.join(", "));
     let label = restore_labels_command(&seen.name, sets);
-    let step = NextStep::new(cause, RELABEL).command(in_namespace(seen, &label));
+    let step = NextStep::new(cause, RELABEL).command(label);
     Some(step.explains(&["no-statefulset"]))
 }
 
@@ -69,10 +68,7 @@ fn start_over(seen: &Observed) -> Option<NextStep> {
     is_unfinished.then(|| {
         NextStep::new(cause, action)
             .command(commands::start_over(seen))
-            .otherwise(
-                "ask the cluster's administrator to bring the other disks back",
-                None,
-            )
+            .otherwise_ask("ask the cluster's administrator to bring the other disks back")
             .explains(&["no-intent"])
     })
 }

@@ -123,7 +123,7 @@ impl<'a> Remains<'a> {
             let create = command!("kubectl zk create {} --from FILE", name);
             let step = NextStep::new(cause, action)
                 .command(create_namespace)
-                .command(create.in_namespace(namespace));
+                .command(create);
             return or_other(step);
         }
         if !self.are_reserved() {
@@ -147,10 +147,10 @@ impl<'a> Remains<'a> {
             flags that it had, such as those for TLS, logins and memory";
         NextStep::new(cause, action)
             .command(create_namespace)
-            .command(create.in_namespace(namespace))
+            .command(create)
             .otherwise(
                 "if a file describes it, apply that, which stops when the servers refuse the disks",
-                command!("kubectl zk apply -f FILE").in_namespace(namespace),
+                command!("kubectl zk apply -f FILE"),
             )
     }
 }
@@ -211,6 +211,6 @@ pub(super) fn earlier_uuid(seen: &Observed) -> Option<NextStep> {
         cause,
         "unless a restore has replaced that data, continue with it",
     )
-    .command(repair.in_namespace(&seen.namespace));
+    .command(repair);
     Some(step.explains(&["server-down", "change-left", "unsealed", "lost-disks"]))
 }

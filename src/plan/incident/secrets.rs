@@ -15,18 +15,19 @@ use crate::health::checks::security::stored;
 use crate::health::checks::users;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::plan::incident::findings;
 use crate::plan::incident::next_step::Action;
 use crate::plan::incident::next_step::NextStep;
+use crate::text::Text;
+use crate::text::text;
 
 /// A Secret that is missing or damaged.
 struct Loss {
     secret: String,
     is_damaged: bool,
     /// The command that generates a new one.
-    replacement: Option<String>,
+    replacement: Option<Text>,
     /// What that means for clients, if anything.
     cost: Option<String>,
 }
@@ -72,7 +73,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         return None;
     }
     if let Some(change) = seen.change.as_ref().filter(|it| it.aim.changes_logins()) {
-        let finish = in_namespace(seen, &change.aim.suggestion(&seen.name)?);
+        let finish = change.aim.suggestion(&seen.name)?;
         let step = NextStep::new("a change of a login was interrupted", "finish that change");
         let symptoms = [
             "change-left",
@@ -99,8 +100,8 @@ fn from_finding(found: Finding, action: &str) -> NextStep {
         .explains(&[found.id])
 }
 
-fn rotate(seen: &Observed) -> String {
-    in_namespace(seen, &command!("kubectl zk tls rotate {}", seen.name))
+fn rotate(seen: &Observed) -> Text {
+    command!("kubectl zk tls rotate {}", seen.name).into()
 }
 
 fn own_secrets(seen: &Observed) -> Option<NextStep> {
@@ -116,7 +117,7 @@ fn own_secrets(seen: &Observed) -> Option<NextStep> {
     if commands.is_empty() {
         return None;
     }
-    let (cause, replace) = (describe(&losses), commands.join(" && "));
+    let (cause, replace) = (describe(&losses), Text::join(commands, " && "));
     let costs: Vec<_> = losses.iter().filter_map(|it| it.cost.clone()).collect();
     let mut step = if costs.is_empty() {
         NextStep::new(
@@ -132,22 +133,18 @@ fn own_secrets(seen: &Observed) -> Option<NextStep> {
         );
         losses.retain(|it| it.is_damaged && it.cost.is_some());
         let verify = command!("kubectl zk backup verify FILE --decrypt-with KEY");
-        step = step.command((!losses.is_empty()).then(|| in_namespace(seen, &verify)));
+        step = step.command((!losses.is_empty()).then_some(verify));
         for Loss { secret, .. } in &losses {
-            let delete = in_namespace(
-                seen,
-                &command!("kubectl delete secret {} --interactive", secret),
-            );
-            step = step.command(save(seen, secret)).command(delete);
+            let delete = command!("kubectl delete secret {} --interactive", secret);
+            step = step.command(save(secret)).command(delete);
         }
-        step.command(in_namespace(seen, &restore_command(&seen.name)))
-            .otherwise(
-                format!(
-                    "if no copy is left, generate what is lost; {}",
-                    costs.join(", and ")
-                ),
-                replace,
-            )
+        step.command(restore_command(&seen.name)).otherwise(
+            format!(
+                "if no copy is left, generate what is lost; {}",
+                costs.join(", and ")
+            ),
+            replace,
+        )
     };
     mention_copy(&mut step.action);
     step.alternative.iter_mut().for_each(mention_copy);
@@ -176,9 +173,9 @@ fn describe(losses: &[Loss]) -> String {
 }
 
 /// `mktemp` creates a new file with mode 0600, so repeating the command keeps the earlier copy.
-fn save(seen: &Observed, secret: &str) -> String {
-    let get = in_namespace(seen, &command!("kubectl get secret {} -o yaml", secret));
-    format!("{get} >\"$(mktemp {secret}.yaml.XXXXXX)\"")
+fn save(secret: &str) -> Text {
+    let get = command!("kubectl get secret {} -o yaml", secret);
+    text!("{} >\"$(mktemp {secret}.yaml.XXXXXX)\"", get)
 }
 
 /// Tells the user if the command leaves keys in a file.
@@ -186,12 +183,10 @@ pub(crate) fn mention_copy(action: &mut Action) {
     if action
         .command
         .as_ref()
-        .is_some_and(|it| it.contains("$(mktemp "))
+        .is_some_and(|it| it.unscoped().contains("$(mktemp "))
     {
-        action.description.push_str(
-            "; the damaged Secret's keys are saved in the current directory, in a file with mode \
-             0600 that you should delete afterwards",
-        );
+        action.description += "; the damaged Secret's keys are saved in the current directory, in a file with mode \
+             0600 that you should delete afterwards";
     }
 }
 
@@ -246,13 +241,13 @@ fn identity(seen: &Observed) -> Option<Loss> {
         !matches!(seen.inspection.identity, Fact::Known(None)),
     );
     let replacement = Some(if is_damaged {
-        format!(
+        text!(
             "{} && {}",
-            save(seen, &secret),
+            save(&secret),
             finding(seen, "no-identity")?.fix?
         )
     } else {
-        recreate_command(seen)
+        recreate_command(seen).into()
     });
     Some(Loss {
         secret,
@@ -308,6 +303,6 @@ fn external_certificate(seen: &Observed) -> Option<NextStep> {
             format!("Secret {secret}, with the certificate of the client ports, is missing"),
             "unless its issuer creates it again, restore it from your own files",
         )
-        .command(in_namespace(seen, &create))
+        .command(create)
     })
 }

@@ -12,11 +12,12 @@ use crate::ensemble::observed::trouble::error_cause_extraction::is_limit_range_v
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::suggestion::command;
-use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::health::resource_limits;
 use crate::plan::incident::commands;
 use crate::plan::incident::next_step::NextStep;
+use crate::text::Text;
+use crate::text::text;
 
 const ASK: &str = "ask the cluster's administrator to";
 
@@ -30,32 +31,32 @@ fn causes(seen: &Observed) -> impl Iterator<Item = (&Member, RootCause)> {
 }
 
 /// Returns a step whose cause is that of `member`, and of all servers with the same one.
-pub(super) fn step(seen: &Observed, member: &Member, action: impl Into<String>) -> NextStep {
+pub(super) fn step(seen: &Observed, member: &Member, action: impl Into<Text>) -> NextStep {
     let cause = member.root_cause(seen);
     let alike = causes(seen).filter(|(_, it)| Some(it) == cause.as_ref());
     let ids: BTreeSet<ServerId> = alike.map(|(it, _)| it.id).chain([member.id]).collect();
     let who = servers(ids.iter().copied());
     let text = match &cause {
-        Some(RootCause::Quota(name)) => format!("ResourceQuota {name} has no room for {who}"),
+        Some(RootCause::Quota(name)) => text!("ResourceQuota {name} has no room for {who}"),
         Some(RootCause::Cordoned(it)) => {
-            format!("{} is cordoned, so {who} cannot start", node(it.as_ref()))
+            text!("{} is cordoned, so {who} cannot start", node(it.as_ref()))
         }
-        Some(RootCause::NoRoom(_)) => format!("no node takes {who}"),
-        Some(RootCause::NodeDown(it)) => format!("{} of {who} is not ready", node(it.as_ref())),
-        Some(RootCause::NodeGone(it)) => format!(
+        Some(RootCause::NoRoom(_)) => text!("no node takes {who}"),
+        Some(RootCause::NodeDown(it)) => text!("{} of {who} is not ready", node(it.as_ref())),
+        Some(RootCause::NodeGone(it)) => text!(
             "{} with the data of {who} no longer exists",
             node(it.as_ref())
         ),
-        Some(RootCause::NodeUnknown(it)) => format!(
+        Some(RootCause::NodeUnknown(it)) => text!(
             "{} with the data of {who} is tainted, down or deleted",
             node(it.as_ref())
         ),
-        Some(RootCause::FullDisk) => format!("there is no space left on the disk of {who}"),
-        Some(RootCause::LostDisk) => format!("the disk of {who} is lost"),
+        Some(RootCause::FullDisk) => text!("there is no space left on the disk of {who}"),
+        Some(RootCause::LostDisk) => text!("the disk of {who} is lost"),
         _ => {
-            let why = member.trouble(seen).map(|it| it.what);
-            let why = why.unwrap_or_else(|| "it does not serve".to_owned());
-            format!("server {}: {why}", member.id)
+            let why = member.trouble(seen).map(|it| it.description());
+            let why = why.unwrap_or_else(|| "it does not serve".into());
+            text!("server {}: {}", member.id, why)
         }
     };
     NextStep::new(text, action)
@@ -83,7 +84,7 @@ pub(super) fn stopped(seen: &Observed) -> Option<NextStep> {
     let start = command!("kubectl scale statefulset")
         .args(names)
         .args(["--replicas", "1"]);
-    let step = NextStep::new(cause, format!("start {who}")).command(in_namespace(seen, &start));
+    let step = NextStep::new(cause, format!("start {who}")).command(start);
     Some(step.summarizes(&["server-down", "scaled"]).about(ids))
 }
 
@@ -141,7 +142,7 @@ pub(super) fn rejected(seen: &Observed) -> Option<NextStep> {
         let why = member.workload.as_ref()?.failed_create.as_ref()?;
         let fix = member.trouble(seen).filter(|it| it.lasting)?.fix?;
         // Otherwise the diagnosis has a cure of its own.
-        if !fix.starts_with("kubectl describe ") {
+        if !fix.unscoped().starts_with("kubectl describe ") {
             return None;
         }
         if why.contains("is being deleted") {
@@ -196,7 +197,7 @@ fn lack_of_room(seen: &Observed, member: &Member, request: &str) -> NextStep {
             "abandon the unfinished scale, which keeps all disks",
         )
         .command(command)
-        .otherwise(request, None),
+        .otherwise_ask(request),
         None if member.pod.is_none() && seen.may_be_bootstrapped() => {
             step(seen, member, request).otherwise(RETRY, recreate_command(seen))
         }
@@ -216,7 +217,7 @@ pub(super) fn replaceable(seen: &Observed) -> Option<NextStep> {
                     "if the node is switched off and gone for good, {}",
                     new_disk(member)
                 );
-                step(seen, member, action).otherwise(bring_back(name.as_ref()), None)
+                step(seen, member, action).otherwise_ask(bring_back(name.as_ref()))
             }
             _ => return None,
         };
@@ -246,7 +247,7 @@ pub(super) fn restart_if_hung(seen: &Observed, member: &Member) -> Option<NextSt
     }
     let step = step(seen, member, "restart it");
     Some(
-        step.command(in_namespace(seen, &restart))
+        step.command(restart)
             .explains(&["server-down"])
             .about([member.id])
             .unconfirmed(),
@@ -269,10 +270,7 @@ pub(super) fn outdated_pod(seen: &Observed) -> Option<NextStep> {
                 member,
                 "delete its pod, which has an outdated template",
             )
-            .command(in_namespace(
-                seen,
-                &command!("kubectl delete pod {}", pod.name),
-            ))
+            .command(command!("kubectl delete pod {}", pod.name))
         })
     })
 }
@@ -347,7 +345,7 @@ pub(super) fn full_disk(seen: &Observed) -> Option<NextStep> {
     Some(
         step(seen, member, action)
             .command(command)
-            .otherwise(request, None),
+            .otherwise_ask(request),
     )
 }
 
@@ -421,6 +419,6 @@ pub(super) fn stranded_claim(seen: &Observed) -> Option<NextStep> {
         member.claim.as_ref()?.name
     );
     let action = "if the node is gone for good, delete the claim, so that a backup can be restored";
-    let step = step(seen, member, action).command(in_namespace(seen, &delete));
-    Some(step.otherwise(bring_back(name.as_ref()), None))
+    let step = step(seen, member, action).command(delete);
+    Some(step.otherwise_ask(bring_back(name.as_ref())))
 }

@@ -16,6 +16,7 @@ use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::intent::security_settings::SecuritySettings;
 use crate::ensemble::observed::security_state::Handshake;
 use crate::health::finding::Finding;
+use crate::text::wording::Wording;
 use crate::ui::Table;
 use crate::ui::TextOptions;
 use crate::ui::View;
@@ -144,7 +145,12 @@ impl From<&Handshake> for ServedCertificate {
 }
 
 impl TlsStatus {
-    pub(crate) fn new(seen: &Observed, settings: &SecuritySettings, findings: &[Finding]) -> Self {
+    pub(crate) fn new(
+        seen: &Observed,
+        settings: &SecuritySettings,
+        findings: &[Finding],
+        wording: &Wording,
+    ) -> Self {
         let item = |port: TrustDomain, server: ServerId| {
             let handshake = seen
                 .inspection
@@ -176,7 +182,10 @@ impl TlsStatus {
                 .flat_map(|it| &it.clients.found)
                 .map(ClientSecretView::new)
                 .collect(),
-            findings: findings.iter().map(FindingView::new).collect(),
+            findings: findings
+                .iter()
+                .map(|it| FindingView::new(it, wording))
+                .collect(),
         }
     }
 }

@@ -23,6 +23,7 @@ use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::manifest::client_secret;
 use crate::manifest::credential_secrets::with_values;
+use crate::text::text;
 use crate::workflow::backup_schedule;
 use crate::workflow::credentials::certificate_issuer::Authority;
 use crate::workflow::credentials::required_secrets;
@@ -88,7 +89,7 @@ pub(crate) fn require_authority(
             Kind::Refused,
             format!("ensemble {name} has no client CA that its servers trust"),
         )
-        .hint(context.in_namespace(&command!("kubectl zk tls rotate {}", name)))
+        .hint(command!("kubectl zk tls rotate {}", name))
     })
 }
 
@@ -107,18 +108,16 @@ pub(crate) async fn existing_secret(
     match &existing {
         Some(it) if client_secret::matches(it, home, name, record) => Ok(existing),
         None => Ok(None),
-        Some(_) if record.is_default(name) => Err(required_secrets::name_taken_error(
-            context,
-            name,
-            &record.name,
-        )),
+        Some(_) if record.is_default(name) => {
+            Err(required_secrets::name_taken_error(name, &record.name))
+        }
         Some(_) => {
             let owner = format!("client {} of ensemble {home}/{name}", record.user);
             let text = format!("Secret {record} exists, and does not belong to {owner}");
             let describe =
                 command!("kubectl describe secret {}", record.name).in_namespace(&target.namespace);
             Err(Error::new(Kind::Refused, text)
-                .hint(format!("to see whose it is: {describe}"))
+                .hint(text!("to see whose it is: {}", describe))
                 .hint("choose another name with --secret-name"))
         }
     }

@@ -85,7 +85,7 @@ pub(crate) async fn rotate(
         name.identity()
     );
     Err(Error::new(Kind::Cluster, text)
-        .hint(context.in_namespace(&command!("kubectl zk status {}", name)))
+        .hint(command!("kubectl zk status {}", name))
         .hint(RUN_AGAIN))
 }
 
@@ -114,7 +114,7 @@ impl Phases for Rotation {
     ) -> Result<(), Error> {
         let context = change.drive.context;
         warn_of_outage(context, &seen, &plan.steps);
-        let restarts = require_complete_plan(context, &seen, plan)?;
+        let restarts = require_complete_plan(&seen, plan)?;
         let mut lines = vec![write_step(&seen.name)];
         lines.extend(restarts.iter().map(ToString::to_string));
         lines.push(ACL_STEP.to_owned());
@@ -179,7 +179,7 @@ async fn begin(context: &Context<'_>, name: &EnsembleName) -> Result<Secret, Err
             Kind::NotFound,
             format!("Secret {} is missing", name.identity()),
         )
-        .hint(context.in_namespace(&command!("kubectl zk create {}", name)))
+        .hint(command!("kubectl zk create {}", name))
     };
     let identity: Secret = context
         .cluster

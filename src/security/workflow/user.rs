@@ -32,6 +32,7 @@ use crate::security::workflow::user::account::UserChange;
 use crate::security::workflow::user::account::attempt;
 use crate::security::workflow::user::preflight::Survey;
 use crate::security::workflow::user::reconciler::UserReconciler;
+use crate::text::text;
 use crate::workflow::backup_schedule::keep_working;
 use crate::workflow::change;
 use crate::workflow::change::LeaseRequest;
@@ -123,7 +124,7 @@ async fn perform(
         if let Err(error) = Box::pin(warn).await {
             context
                 .ui
-                .warning(&format!("whether other passwords work is unknown: {error}"));
+                .warning(&text!("whether other passwords work is unknown: {}", error));
         }
     }
     if matches!(change.goal.action, UserAction::Create(_)) || steps.contains(&UserStep::Register) {
@@ -275,10 +276,7 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
                 ));
                 command = command.flag("--chroot", [path]);
             }
-            ui.hint(&format!(
-                "to see a client's settings: {}",
-                context.in_namespace(&command)
-            ));
+            ui.hint(&text!("to see a client's settings: {}", command));
         }
         UserAction::NewPassword => report_new_password(account, steps),
         UserAction::DropOldPassword if has_previous => {
@@ -298,8 +296,9 @@ fn report(account: &Account<'_>, steps: &[UserStep]) {
                 if let Some(namespace) = &record.namespace {
                     let delete =
                         command!("kubectl delete secret {}", record.name).in_namespace(namespace);
-                    ui.hint(&format!(
-                        "to delete its Secret in another namespace: {delete}"
+                    ui.hint(&text!(
+                        "to delete its Secret in another namespace: {}",
+                        delete
                     ));
                 }
             }
@@ -332,10 +331,11 @@ fn report_new_password(account: &Account<'_>, steps: &[UserStep]) {
     }
     if account.state.rotation().has_previous || !is_stored {
         let command = account.command(UserAction::DropOldPassword);
-        ui.hint(&format!(
+        ui.hint(&text!(
             "both passwords match the existing ACLs, but a new znode matches only its \
                      creator's until you repeat this command; restart the user's clients, and \
-                     then run: {command}"
+                     then run: {}",
+            command
         ));
     }
 }

@@ -12,6 +12,7 @@ use crate::ensemble::security::METRICS_PORT_TEXT;
 use crate::ensemble::service_address_drift::is_loopback;
 use crate::ensemble::settings::access;
 use crate::manifest::credential_secrets;
+use crate::text::text;
 use crate::tools::view::monitoring::alerts::AlertTarget;
 
 pub(crate) fn alert_target<'a>(
@@ -46,7 +47,7 @@ pub(crate) async fn certificate_expiry(
 pub(crate) async fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble) {
     let (ui, name, port) = (context.ui, &ensemble.name, METRICS.1);
     if ensemble.has_metrics_disabled() {
-        ui.warning(&format!(
+        ui.warning(&text!(
             "ensemble {name} has {}, so Prometheus has nothing to scrape",
             access::METRICS.set(false)
         ));
@@ -77,6 +78,6 @@ pub(crate) async fn warn_of_obstacles(context: &Context<'_>, ensemble: &Ensemble
         let update = context
             .look_up_advice(name, &access::METRICS.set(true))
             .await;
-        ui.hint(&format!("to turn the metrics on: {update}"));
+        ui.hint(&text!("to turn the metrics on: {}", update));
     }
 }

@@ -25,9 +25,7 @@ const COLORS: [AnsiColor; 6] = [
 ];
 
 /// An error and its causes, `message: cause: cause`; a cause that its parent already includes is not repeated.
-pub(crate) fn error_chain(error: &dyn Error) -> String {
-    let mut told = error.to_string();
-    let mut source = error.source();
+pub(crate) fn with_causes(mut told: String, mut source: Option<&dyn Error>) -> String {
     while let Some(cause) = source {
         let text = cause.to_string();
         if !told.contains(&text) {
@@ -111,7 +109,8 @@ mod tests {
             (&["a: b", "c: d"], "a: b (c: d)"),
             (&["same", "same"], "same"),
         ] {
-            assert_eq!(error_chain(&layers(texts)), told);
+            let error = layers(texts);
+            assert_eq!(with_causes(error.to_string(), error.source()), told);
         }
     }
 

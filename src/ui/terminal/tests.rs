@@ -11,9 +11,9 @@ fn speak(ui: &Ui) {
     ui.status("waiting\u{1b}[2J");
     ui.warning("even number");
     ui.hint("kubectl zk status zk");
-    let hints = ["try again".to_owned()];
-    ui.error(&io::Error::other("disk is full"), &hints);
-    ui.error(&io::Error::other("Error from server (NotFound): no"), &[]);
+    let hints = ["try again".into()];
+    ui.error(&"disk is full".into(), None, &hints);
+    ui.error(&"Error from server (NotFound): no".into(), None, &[]);
     ui.data("NAME\n").unwrap();
     ui.bytes(&[0xff]).unwrap();
 }

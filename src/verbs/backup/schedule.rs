@@ -34,6 +34,7 @@ use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::declared_image;
 use crate::manifest::scheduled_backup_record::encrypts;
 use crate::manifest::scheduled_backup_record::schedule_flags;
+use crate::text::text;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::verbs::backup::args::BackupArgs;
@@ -221,9 +222,9 @@ async fn apply_schedule(
              --s3-endpoint, or their Secret has AWS_ENDPOINT_URL",
         );
     }
-    context.ui.hint(&format!(
+    context.ui.hint(&text!(
         "make one now, to see that it works: {}",
-        context.in_namespace(&name.backup_now_command(context.cluster.now()))
+        name.backup_now_command(context.cluster.now())
     ));
     Ok(())
 }

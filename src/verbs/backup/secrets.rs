@@ -84,10 +84,8 @@ fn record_forgotten(
              user {user}, and records no deletion"
         ));
         ui.hint(
-            &context.in_namespace(
-                &command!("kubectl zk user create {} {}", name, user)
-                    .purpose("restore that Secret if it is lost, and then"),
-            ),
+            &command!("kubectl zk user create {} {}", name, user)
+                .purpose("restore that Secret if it is lost, and then"),
         );
         manifest.missing_secrets.push(secret);
     }

@@ -123,9 +123,9 @@ fn walk(
     summary.warn(ui);
     let Some(node) = found else {
         let text = format!("{} has no znode {path:?}", file.name());
-        let show = command!("kubectl zk backup show {}", file.path.to_string_lossy())
-            .purpose("to see what it has");
-        return Err(Error::new(Kind::NotFound, text).hint(show.unscoped()));
+        let show = command!("kubectl zk backup show {}", file.path.to_string_lossy());
+        return Err(Error::new(Kind::NotFound, text)
+            .hint(format!("to see what it has: {}", show.unscoped())));
     };
     let acl = lists.remove(&node.acl);
     Ok(RequestedZnode {

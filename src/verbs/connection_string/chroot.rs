@@ -12,6 +12,8 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::text::Text;
+use crate::text::text;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
 use crate::verbs::connection_string::in_cluster;
@@ -55,16 +57,14 @@ pub(crate) async fn create(
     let path = chroot.path().unwrap_or("/");
     let failed = |why: ChrootError| {
         let hint = match why {
-            ChrootError::Denied { .. } => {
-                "create it with a client that the ACL allows, or choose another --chroot".to_owned()
-            }
-            ChrootError::Other(_) => {
-                context.in_namespace(&command!("kubectl zk status {}", args.name))
-            }
+            ChrootError::Denied { .. } => Text::from(
+                "create it with a client that the ACL allows, or choose another --chroot",
+            ),
+            ChrootError::Other(_) => command!("kubectl zk status {}", args.name).into(),
         };
         Error::new(
             Kind::Cluster,
-            format!("cannot create the znode {path}: {why}"),
+            text!("cannot create the znode {path}: {why}"),
         )
         .hint(hint)
     };
@@ -96,9 +96,9 @@ pub(crate) async fn create(
     let _ = session.close().await;
     let (made, suffix) = (made.map_err(failed)?, args.dry_run.suffix());
     context.ui.status(&match (made, args.dry_run) {
-        (0, _) => format!("the znode {path} exists already{suffix}"),
-        (_, DryRun::None) => format!("created the znode {path}, which everyone may change"),
-        _ => format!("would create the znode {path}, which everyone may change{suffix}"),
+        (0, _) => text!("the znode {path} exists already{suffix}"),
+        (_, DryRun::None) => text!("created the znode {path}, which everyone may change"),
+        _ => text!("would create the znode {path}, which everyone may change{suffix}"),
     });
     Ok(made == 0 || args.dry_run == DryRun::None)
 }

@@ -15,6 +15,7 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
+use crate::text::text;
 use crate::tools::cluster::client_services::ClientService;
 use crate::tools::cluster::client_services::Exposure;
 use crate::tools::cluster::client_services::client_service_named;
@@ -42,7 +43,7 @@ pub(crate) async fn find(
     let name = &args.name;
     let service = Box::pin(in_cluster::require_client_service(context, name)).await?;
     let service = in_cluster::select_port(context, args, service).await?;
-    let port = in_cluster::port_of(context, name, &service)?;
+    let port = in_cluster::port_of(name, &service)?;
     let seen = match external_address(context, &service, port).await? {
         ExternalAddress::Pending(_) if args.wait => {
             wait(context, args, &service.name, port).await?
@@ -52,7 +53,7 @@ pub(crate) async fn find(
     let (hosts, port) = match seen {
         ExternalAddress::Hosts(hosts, port) => (hosts, port),
         ExternalAddress::Pending(why) => {
-            return Err(pending_error(context, name, &service.name, &why));
+            return Err(pending_error(name, &service.name, &why));
         }
         ExternalAddress::NotExposed(kind) => {
             return Err(not_exposed(context, name, &service, &kind).await);
@@ -96,7 +97,7 @@ async fn wait(
     let result = poll::until(args.timeout, step).await;
     drop(progress);
     result.map_err(|error: Error| match error.kind {
-        Kind::Deadline => timeout_error(context, args, service, &last.borrow()),
+        Kind::Deadline => timeout_error(args, service, &last.borrow()),
         _ => error,
     })
 }
@@ -166,11 +167,12 @@ async fn not_exposed(
             )
             .await
     } else {
-        context.in_namespace(&command!(
+        command!(
             "kubectl patch service {} -p {}",
             service,
             r#"{"spec":{"type":"LoadBalancer"}}"#
-        ))
+        )
+        .into()
     };
     Error::new(
         Kind::NotFound,
@@ -179,30 +181,23 @@ async fn not_exposed(
              {kind}"
         ),
     )
-    .hint(format!(
-        "from this machine only: {}",
-        context.in_namespace(&forward)
-    ))
-    .hint(format!(
-        "for all clients (NodePort works as well): {expose}"
+    .hint(text!("from this machine only: {}", forward))
+    .hint(text!(
+        "for all clients (NodePort works as well): {}",
+        expose
     ))
 }
 
-fn pending_error(context: &Context<'_>, name: &EnsembleName, service: &str, why: &str) -> Error {
+fn pending_error(name: &EnsembleName, service: &str, why: &str) -> Error {
     let wait = command!("kubectl zk connection-string {} --external --wait", name);
     Error::new(
         Kind::NotFound,
         format!("ensemble {name} has no address outside the cluster yet: Service {service}: {why}"),
     )
-    .hint(format!("to wait for it: {}", context.in_namespace(&wait)))
+    .hint(text!("to wait for it: {}", wait))
 }
 
-fn timeout_error(
-    context: &Context<'_>,
-    args: &ConnectionStringArgs,
-    service: &str,
-    why: &str,
-) -> Error {
+fn timeout_error(args: &ConnectionStringArgs, service: &str, why: &str) -> Error {
     let name = &args.name;
     let describe = command!("kubectl describe service {}", service);
     Error::new(
@@ -213,5 +208,5 @@ fn timeout_error(
             args.timeout
         ),
     )
-    .hint(context.in_namespace(&describe))
+    .hint(describe)
 }

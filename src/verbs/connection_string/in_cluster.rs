@@ -19,6 +19,7 @@ use crate::ensemble::settings::access::TLS;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 use crate::tools::cluster::client_services::ClientService;
 use crate::tools::cluster::client_services::client_service;
 use crate::tools::cluster::client_services::endpoints;
@@ -38,7 +39,7 @@ pub(crate) async fn resolve_client_service(
 ) -> Result<Resolved, Error> {
     let service = Box::pin(require_client_service(context, &args.name)).await?;
     let service = select_port(context, args, service).await?;
-    let port = port_of(context, &args.name, &service)?;
+    let port = port_of(&args.name, &service)?;
     let domain = args.cluster_domain.as_deref();
     let route = Route {
         address: service_address(context, &service.name, domain, port)?,
@@ -58,7 +59,7 @@ pub(crate) async fn resolve_servers(
     if seen.is_third_party() && (seen.standalone().is_some() || are_separate) {
         return resolve_client_service(context, args).await;
     }
-    let ids = member_ids(context, &seen)?;
+    let ids = member_ids(&seen)?;
     warn_of_standalone(context, &seen);
     if seen.is_third_party() {
         return resolve_third_party_servers(context, args, &ids, seen).await;
@@ -80,7 +81,6 @@ pub(crate) async fn resolve_servers(
     }
     if routes.is_empty() {
         return Err(member_list_error(
-            context,
             &args.name,
             "no server has a Service of its own",
         ));
@@ -108,7 +108,7 @@ async fn resolve_third_party_servers(
     for id in ids {
         let Some(host) = third_party::host(args, &seen, *id) else {
             let why = format!("no server tells the address of server {id}");
-            return Err(member_list_error(context, &args.name, &why));
+            return Err(member_list_error(&args.name, &why));
         };
         routes.push(Route {
             address: validated_address(&host, port)?,
@@ -149,7 +149,7 @@ pub(crate) async fn require_client_service(
         .observe(name, ProbeOptions::nobody())
         .await?
     {
-        Some(_) => service.ok_or_else(|| no_service(context, name)),
+        Some(_) => service.ok_or_else(|| no_service(name)),
         None => match context
             .cluster
             .observe_third_party(name, ProbeOptions::default())
@@ -165,17 +165,14 @@ pub(crate) async fn require_client_service(
     }
 }
 
-fn no_service(context: &Context<'_>, name: &EnsembleName) -> Error {
+fn no_service(name: &EnsembleName) -> Error {
     let service = name.client_service();
     let list = command!("kubectl zk connection-string {} --servers", name);
     Error::new(
         Kind::NotFound,
         format!("ensemble {name} has no Service {service}"),
     )
-    .hint(format!(
-        "each server's own Service: {}",
-        context.in_namespace(&list)
-    ))
+    .hint(text!("each server's own Service: {}", list))
 }
 
 /// Applies `--plaintext` to a Service.
@@ -196,17 +193,14 @@ pub(crate) async fn select_port(
         Kind::Refused,
         format!("ensemble {name} serves clients only over TLS"),
     )
-    .hint(format!(
-        "leave out --plaintext, or open the plaintext port: {update}"
+    .hint(text!(
+        "leave out --plaintext, or open the plaintext port: {}",
+        update
     )))
 }
 
 /// Returns the Service's client port.
-pub(crate) fn port_of(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    service: &ClientService,
-) -> Result<u16, Error> {
+pub(crate) fn port_of(name: &EnsembleName, service: &ClientService) -> Result<u16, Error> {
     service.port.ok_or_else(|| {
         let all = command!("kubectl zk connection-string {}", name);
         let look = command!("kubectl get service {}", service.name);
@@ -214,14 +208,11 @@ pub(crate) fn port_of(
             Kind::Cluster,
             format!("Service {} has no port for clients", service.name),
         );
-        let error = error.hint(context.in_namespace(&look));
+        let error = error.hint(look);
         if service.name == name.client_service() {
             return error;
         }
-        error.hint(format!(
-            "the Service of all servers: {}",
-            context.in_namespace(&all)
-        ))
+        error.hint(text!("the Service of all servers: {}", all))
     })
 }
 
@@ -231,7 +222,7 @@ fn route(
     id: ServerId,
     service: &ClientService,
 ) -> Result<Route, Error> {
-    let port = port_of(context, &args.name, service)?;
+    let port = port_of(&args.name, service)?;
     Ok(Route {
         address: service_address(context, &service.name, args.cluster_domain.as_deref(), port)?,
         service: service.name.clone(),
@@ -261,7 +252,7 @@ pub(crate) async fn observe(
 }
 
 /// The members of the committed configuration; for a standalone server, only itself.
-fn member_ids(context: &Context<'_>, seen: &Observed) -> Result<Vec<ServerId>, Error> {
+fn member_ids(seen: &Observed) -> Result<Vec<ServerId>, Error> {
     if let Some(config) = seen.committed().filter(|config| !config.servers.is_empty()) {
         return Ok(config.servers.keys().copied().collect());
     }
@@ -269,7 +260,7 @@ fn member_ids(context: &Context<'_>, seen: &Observed) -> Result<Vec<ServerId>, E
     match seen.leader() {
         Some((member, _)) if alone => Ok(vec![member.id]),
         _ => {
-            let error = member_list_error(context, &seen.name, &missing_list_reason(seen));
+            let error = member_list_error(&seen.name, &missing_list_reason(seen));
             let rights = seen.missing_rights.iter();
             Err(rights.fold(error, |error, right| {
                 error.hint(format!("this right is missing: {right}"))
@@ -295,11 +286,11 @@ fn missing_list_reason(seen: &Observed) -> String {
     )
 }
 
-fn member_list_error(context: &Context<'_>, name: &EnsembleName, why: &str) -> Error {
+fn member_list_error(name: &EnsembleName, why: &str) -> Error {
     let status = command!("kubectl zk status {}", name);
     Error::new(
         Kind::Cluster,
         format!("cannot list the servers of ensemble {name}: {why}"),
     )
-    .hint(context.in_namespace(&status))
+    .hint(status)
 }

@@ -14,6 +14,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
 use crate::manifest::identity_secret::PASSWORD;
+use crate::text::text;
 use crate::tools::cluster::client_services::endpoints;
 use crate::tools::view::connection::client_security::ClientSecurity;
 use crate::tools::view::connection::client_security::PasswordLogin;
@@ -54,7 +55,7 @@ pub(super) async fn resolve(
         let update = context.look_up_advice(name, &TLS.enable("both")).await;
         let text = format!("ensemble {name} has no TLS");
         return Err(Error::new(Kind::Refused, text)
-            .hint(format!("leave out --tls-dir, or turn it on: {update}")));
+            .hint(text!("leave out --tls-dir, or turn it on: {}", update)));
     }
     // The bare string of a plaintext ensemble takes a single request.
     let is_bare = args.form.is_none() && flags.login.is_none() && !flags.plaintext && !args.verify;
@@ -144,7 +145,7 @@ async fn password_login(
     };
     if servers.is_empty() {
         let text = format!("ensemble {name} has no pod that shows which logins it accepts");
-        let status = context.in_namespace(&command!("kubectl zk status {}", name));
+        let status = command!("kubectl zk status {}", name);
         return Err(Error::new(Kind::Cluster, text).hint(status));
     }
     let has_sasl = servers.iter().any(|it| it.has_sasl);
@@ -159,7 +160,7 @@ async fn password_login(
         Some(For::Pinot) => {
             let text = "Pinot can log in only with a client certificate, which needs TLS";
             let hint = if args.security.plaintext {
-                "leave out --plaintext".to_owned()
+                "leave out --plaintext".into()
             } else {
                 context.look_up_advice(name, &TLS.enable("both")).await
             };
@@ -214,7 +215,7 @@ async fn read_password(
         let text = format!(
             "ensemble {name} has no user {user}: Secret {secret} is missing or has no password"
         );
-        let create = context.in_namespace(&command!("kubectl zk user create {} {}", name, user));
+        let create = command!("kubectl zk user create {} {}", name, user);
         Error::new(Kind::NotFound, text).hint(create)
     })
 }

@@ -5,6 +5,7 @@ use crate::engine::Context;
 use crate::ensemble::intent::security_settings::AuthScheme;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::text;
 use crate::tools::cluster::client_services::Exposure;
 use crate::verbs::connection_string::ClientFormat;
 use crate::verbs::connection_string::ConnectionStringArgs;
@@ -72,8 +73,7 @@ fn print_file_hints(context: &Context<'_>, args: &ConnectionStringArgs, security
     let name = &args.name;
     let user = args.security.login.as_deref().unwrap_or("USER");
     let hint = |purpose: &str, command: &Suggestion| {
-        let command = context.in_namespace(command);
-        context.ui.hint(&format!("{purpose}: {command}"));
+        context.ui.hint(&text!("{purpose}: {}", command));
     };
     if let Some(tls) = &security.client.tls {
         let directory = &tls.directory;

@@ -4,6 +4,7 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::engine::Context;
 use crate::ensemble::settings::servers::CONFIG;
+use crate::text::text;
 use crate::tools::cluster::client_services::endpoints;
 use crate::tools::view::connection::client_formats::Software;
 use crate::verbs::connection_string::ConnectionStringArgs;
@@ -34,12 +35,13 @@ pub(super) async fn print_if_cut(
             .look_up_advice(&args.name, &CONFIG.set_entry(KEY, wanted))
             .await
     } else {
-        format!("set {KEY}={wanted} in zoo.cfg")
+        text!("set {KEY}={wanted} in zoo.cfg")
     };
-    context.ui.status(&format!(
+    context.ui.status(&text!(
         "note: the servers cut this client's default session timeout from \
-         {seconds} s to {} s; to allow it: {remedy}",
-        limit / 1000
+         {seconds} s to {} s; to allow it: {}",
+        limit / 1000,
+        remedy
     ));
 }
 

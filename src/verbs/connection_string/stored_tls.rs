@@ -10,6 +10,7 @@ use crate::ensemble::observed::tls_client_credentials::Tls;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::credential_secrets;
+use crate::text::text;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::workflow::credentials::certificate_checks;
 
@@ -116,7 +117,7 @@ impl StoredTls {
             if let Some(why) = self.certificates.client_problem(client, now) {
                 let (text, renew) = (
                     format!("Secret {} {why}", client.name),
-                    context.in_namespace(&client.renewal(&args.name)),
+                    client.renewal(&args.name),
                 );
                 let distrusts = self
                     .certificates
@@ -127,7 +128,7 @@ impl StoredTls {
                     return Err(Error::new(Kind::Cluster, text).hint(renew));
                 }
                 context.ui.warning(&text);
-                context.ui.hint(&format!("if a client needs it: {renew}"));
+                context.ui.hint(&text!("if a client needs it: {}", renew));
             }
             if login.is_some() {
                 self.trusted = Some(client.contents.trusted.clone());

@@ -10,6 +10,7 @@ use crate::ensemble::observed::third_party::Reach;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 use crate::tools::cluster::client_services::ClientService;
 use crate::tools::cluster::client_services::third_party::third_party_service;
 use crate::verbs::connection_string::ConnectionStringArgs;
@@ -37,7 +38,7 @@ pub(crate) async fn service_of(
             None => "no pods, by which its Service is found".to_owned(),
         };
         let text = format!("ensemble {} has {what}", seen.name);
-        let services = context.in_namespace(&command!("kubectl get services"));
+        let services = command!("kubectl get services");
         Error::new(Kind::NotFound, text).hint(services)
     })
 }
@@ -46,10 +47,10 @@ pub(crate) async fn service_of(
 pub(crate) fn warn_of_standalone(context: &Context<'_>, seen: &Observed) {
     let separate = seen.standalone_servers();
     if !separate.is_empty() {
-        context.ui.warning(&format!(
+        context.ui.warning(&text!(
             "{}: what a client reads depends on the server that it reaches; see {}",
             describe_standalone(&separate),
-            context.in_namespace(&command!("kubectl zk status {}", seen.name))
+            command!("kubectl zk status {}", seen.name)
         ));
     }
 }

@@ -17,6 +17,7 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
+use crate::text::text;
 use crate::tools::cluster::client_services::ClientService;
 use crate::tools::cluster::client_services::endpoints;
 use crate::ui::Line;
@@ -141,27 +142,26 @@ async fn verification_error(
     kind: Kind,
 ) -> Error {
     let command = |verb: &str| {
-        context.in_namespace(
-            &command!("kubectl zk")
-                .args(verb.split(' '))
-                .args([&args.name]),
-        )
+        command!("kubectl zk")
+            .args(verb.split(' '))
+            .args([&args.name])
     };
     // All servers have the same ACLs, so one of them speaks for all.
     for check in checks {
         if let Err(why @ Failure::Denied { user, path }) = &check.result {
-            let grant = context.in_namespace(&command!(
+            let grant = command!(
                 "kubectl zk user create {} {} --path {}",
                 args.name,
                 user,
                 path
-            ));
+            );
             return Error::new(
                 kind,
                 format!("not printed, as it could not be verified: {why}"),
             )
-            .hint(format!(
-                "if the znode is that user's, update its ACLs: {grant}"
+            .hint(text!(
+                "if the znode is that user's, update its ACLs: {}",
+                grant
             ));
         }
     }
@@ -180,11 +180,11 @@ async fn verification_error(
     let failure = checks.iter().find_map(|check| check.result.as_ref().err());
     if let (Some(Failure::Certificate(why)), Some(secret)) = (failure, &connector.tls.external) {
         return error.hint(match why {
-            Rejection::Name(host) => format!(
-                "issue the certificate of Secret {secret} again, and include the name {host}"
-            ),
-            Rejection::Chain(why) => why.remedy(secret),
-            Rejection::Fallback => format!(
+            Rejection::Name(host) => {
+                text!("issue the certificate of Secret {secret} again, and include the name {host}")
+            }
+            Rejection::Chain(why) => why.remedy(secret).into(),
+            Rejection::Fallback => text!(
                 "to see why Secret {secret} is not loaded: {}",
                 command("status")
             ),
@@ -192,11 +192,11 @@ async fn verification_error(
     }
     match failure {
         Some(Failure::Certificate(Rejection::Name(host))) => error
-            .hint(format!(
+            .hint(text!(
                 "for a new address of a Service: {}",
                 command("tls rotate")
             ))
-            .hint(format!(
+            .hint(text!(
                 "for other hosts, list them all: {}",
                 context
                     .look_up_advice(&args.name, &TLS_NAMES.set_list([host]))

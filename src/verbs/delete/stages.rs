@@ -164,7 +164,7 @@ async fn check_helper_pod(context: &Context<'_>, args: &DeleteArgs) -> Result<()
     }
     let pod = args.name.restore_pod();
     let text = format!("pod {pod}, which a restore has left, keeps a claim from being deleted");
-    let delete = context.in_namespace(&command!("kubectl delete pod {}", pod));
+    let delete = command!("kubectl delete pod {}", pod);
     Err(Error::new(Kind::Refused, text)
         .hint(delete)
         .hint("then run the same command again, if anything is left"))
@@ -209,7 +209,7 @@ async fn wait_for_deletion(
             let describe = command!("kubectl describe {}", things[0]);
             Error::new(Kind::Deadline, text)
                 .caused_by(error)
-                .hint(context.in_namespace(&describe))
+                .hint(describe)
                 .hint(again)
         }
         (Kind::Deadline | Kind::Interrupted | Kind::Terminated, _) => error.hint(again),

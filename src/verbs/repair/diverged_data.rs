@@ -22,6 +22,8 @@ use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::plan::incident::commands::replace_stale_side;
 use crate::rights::requirement::Need;
+use crate::text::Text;
+use crate::text::text;
 use crate::verbs::repair::stale_ephemerals::StaleEphemerals;
 use crate::workflow::saved_tree::SavedTree;
 use crate::workflow::saved_tree::TreeSaver;
@@ -128,9 +130,10 @@ impl DataRepair<'_> {
         trees.sort_by_key(|tree| stale.as_ref().is_some_and(|it| it.leader == tree.id));
         let hint = |tree: &SavedTree| match (&stale, replace_stale_side(seen)) {
             (Some(stale), Some(line)) if stale.current_leader == tree.id => {
-                format!(
-                    "to keep the tree of server {}, without downtime: {line}",
-                    tree.id
+                text!(
+                    "to keep the tree of server {}, without downtime: {}",
+                    tree.id,
+                    line
                 )
             }
             _ => self.restore_hint(tree, true),
@@ -156,9 +159,7 @@ impl DataRepair<'_> {
         seen.leader().map(|(it, _)| it.id).ok_or_else(|| {
             let why = seen.no_quorum_reason();
             let text = format!("cannot compare the data of ensemble {name}: {why}");
-            let status = self
-                .context
-                .in_namespace(&command!("kubectl zk status {}", name));
+            let status = command!("kubectl zk status {}", name);
             Error::new(Kind::Refused, text).hint(status)
         })
     }
@@ -215,10 +216,7 @@ impl DataRepair<'_> {
         let restore = |tree: &SavedTree| self.restore_hint(tree, is_intact);
         // A server can give up its disk only if the other voters are a majority.
         let can_replace = is_intact && 2 < seen.voters_in_sync().len();
-        let replace = |id: &ServerId| {
-            self.context
-                .in_namespace(&command!("kubectl zk replace {} --id {}", name, id))
-        };
+        let replace = |id: &ServerId| command!("kubectl zk replace {} --id {}", name, id);
         // A replaced server copies the tree of whichever other server leads.
         let is_leader_stale = stale.contains(&leader.id);
         if can_replace
@@ -228,14 +226,17 @@ impl DataRepair<'_> {
         {
             let text =
                 format!("the trees of ensemble {name} differ only in stale ephemeral znodes");
-            let lines = stale.iter().map(replace).collect::<Vec<_>>().join(" && ");
+            let lines = Text::join(stale.iter().map(replace), " && ");
             return Error::new(Kind::Refused, text)
-                .hint(format!("to remove them without downtime: {lines}"));
+                .hint(text!("to remove them without downtime: {}", lines));
         }
         let keep_leaders = if can_replace && !is_leader_stale {
-            let lines: Vec<String> = differing.iter().map(|it| replace(&it.id)).collect();
-            let (id, lines) = (leader.id, lines.join(" && "));
-            format!("to keep the tree of server {id} while it leads, without downtime: {lines}")
+            let lines = differing.iter().map(|it| replace(&it.id));
+            let (id, lines) = (leader.id, Text::join(lines, " && "));
+            text!(
+                "to keep the tree of server {id} while it leads, without downtime: {}",
+                lines
+            )
         } else {
             restore(leader)
         };
@@ -250,7 +251,7 @@ impl DataRepair<'_> {
         (differing.iter().map(restore).fold(error, Error::hint)).hint(LATER_WRITES)
     }
 
-    fn restore_hint(&self, tree: &SavedTree, is_leader_intact: bool) -> String {
+    fn restore_hint(&self, tree: &SavedTree, is_leader_intact: bool) -> Text {
         let restore = command!(
             "kubectl zk restore {} --from {}",
             self.name,
@@ -259,7 +260,7 @@ impl DataRepair<'_> {
         .arg_if(!tree.manifest.is_good(), "--allow-inexact")
         // The restore's own backup of a damaged leader would fail.
         .arg_if(!is_leader_intact, "--no-backup");
-        let line = self.context.in_namespace(&restore);
-        format!("to keep the tree of server {}: {line}", tree.id)
+        let line = restore;
+        text!("to keep the tree of server {}: {}", tree.id, line)
     }
 }

@@ -133,20 +133,14 @@ pub(super) async fn wait(
     };
     drop(progress);
     let Err(error) = waited else { return waited };
-    let error = explain_timeout(context, name, goal, error, &last.take());
+    let error = explain_timeout(name, goal, error, &last.take());
     Err(diagnosis
         .take()
         .explain(context, error, incident::next_step)
         .await)
 }
 
-fn explain_timeout(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    goal: Goal,
-    error: Error,
-    last: &str,
-) -> Error {
+fn explain_timeout(name: &EnsembleName, goal: Goal, error: Error, last: &str) -> Error {
     if error.kind != Kind::Deadline {
         return error;
     }
@@ -155,7 +149,7 @@ fn explain_timeout(
     } else {
         format!("ensemble {name} {}: {last}", goal.missed())
     };
-    let status = context.in_namespace(&command!("kubectl zk status {}", name));
+    let status = command!("kubectl zk status {}", name);
     Error::new(Kind::Deadline, what)
         .caused_by(error)
         .hint(status)

@@ -19,6 +19,8 @@ use crate::plan::certificates::Rotation;
 use crate::security::workflow::client_files::ClientFiles;
 use crate::security::workflow::client_files::renewed_trust;
 use crate::security::workflow::client_files::trusted_authority;
+use crate::text::Text;
+use crate::text::text;
 
 /// The client Secrets that are still to be renewed.
 pub(super) struct ClientRenewal<'a> {
@@ -80,17 +82,11 @@ impl<'a> ClientRenewal<'a> {
                 "Secret {secret} is not renewed, because user {user} may have been deleted"
             ));
             ui.hint(
-                &context.in_namespace(
-                    &orphan
-                        .renewal(name)
-                        .purpose("if a client needs it, renew it once yourself"),
-                ),
+                &orphan
+                    .renewal(name)
+                    .purpose("if a client needs it, renew it once yourself"),
             );
-            ui.hint(
-                &context.in_namespace(
-                    &command!("kubectl delete secret {}", secret).purpose("otherwise"),
-                ),
-            );
+            ui.hint(&command!("kubectl delete secret {}", secret).purpose("otherwise"));
         }
         let exported = due.extract_if(.., |it| is_exported(it)).collect();
         Ok(Self {
@@ -104,14 +100,13 @@ impl<'a> ClientRenewal<'a> {
     }
 
     /// Returns the commands that renew the Secrets in other namespaces.
-    pub(super) fn exported_hints(&self) -> impl Iterator<Item = String> {
+    pub(super) fn exported_hints(&self) -> impl Iterator<Item = Text> {
         self.exported.iter().map(|client| {
-            let command = self
-                .context
-                .in_namespace(&client.renewal(&self.ensemble.name));
-            format!(
-                "to renew Secret {} in its namespace: {command}",
-                client.name
+            let command = client.renewal(&self.ensemble.name);
+            text!(
+                "to renew Secret {} in its namespace: {}",
+                client.name,
+                command
             )
         })
     }
@@ -125,12 +120,12 @@ impl<'a> ClientRenewal<'a> {
             let identity = self.ensemble.name.identity();
             return Err(Error::new(Kind::Refused, text)
                 .hint("run the same command again, if necessary as a user who may read that Secret")
-                .hint(self.context.in_namespace(
-                    &command!("kubectl edit secret {}", identity).purpose(format!(
+                .hint(
+                    command!("kubectl edit secret {}", identity).purpose(format!(
                         "if it is no longer used, remove {} from the annotations",
                         secret.entry()
                     )),
-                )));
+                ));
         }
         if self.exported.is_empty() {
             return Ok(());

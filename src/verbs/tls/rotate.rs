@@ -22,6 +22,7 @@ use crate::flags::value_parsers;
 use crate::plan::certificates::CertificateAction;
 use crate::plan::certificates::Rotation;
 use crate::plan::incident::secrets::restore_command;
+use crate::text::text;
 use crate::verbs::tls::client_renewal::ClientRenewal;
 use crate::view::steps::StepView;
 use crate::view::steps::StepsView;
@@ -99,7 +100,7 @@ pub(super) async fn run(
         context.confirm(&question, "changed")?;
     } else if locks_out && !is_dry_run {
         let restore = restore_command(name).purpose("to keep that CA, use an encrypted backup");
-        ui.hint(&context.in_namespace(&restore));
+        ui.hint(&restore);
         let question = format!(
             "Replace the client CA of ensemble {name}? Its TLS clients cannot reconnect until they \
              have new files."
@@ -155,9 +156,11 @@ fn report(
 ) -> Result<(), Error> {
     let (cluster, name, ui) = (context.cluster, &args.name, context.ui);
     let (client, is_dry_run) = (&after.client, args.steps.dry_run != DryRun::None);
-    let drop = context.in_namespace(&command!("kubectl zk tls rotate {} --drop-old-ca", name));
-    let drop_hint =
-        format!("give every client new files from `tls client`, restart it, and then run: {drop}");
+    let drop = command!("kubectl zk tls rotate {} --drop-old-ca", name);
+    let drop_hint = text!(
+        "give every client new files from `tls client`, restart it, and then run: {}",
+        drop
+    );
     if client
         .server
         .as_ref()
@@ -167,7 +170,7 @@ fn report(
         let hint = if client.retains_old_ca() {
             drop_hint
         } else {
-            context.in_namespace(&command!("kubectl zk tls rotate {} --ca", name))
+            command!("kubectl zk tls rotate {} --ca", name).into()
         };
         return Err(Error::new(
             Kind::Refused,
@@ -192,7 +195,7 @@ fn report(
     ));
     if let Some(external) = &ensemble.security.tls_secret {
         if let Some(secret) = after.presented()
-            && let Err(error) = certificate_checks::require_tidy(context, seen, external, secret)
+            && let Err(error) = certificate_checks::require_tidy(seen, external, secret)
         {
             ui.warning(&error.message);
             for hint in &error.hints {

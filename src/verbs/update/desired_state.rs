@@ -27,7 +27,7 @@ pub(crate) async fn desired_ensemble(
     let current = seen
         .ensemble()
         .cloned()
-        .ok_or_else(|| unreadable(context, &args.name))?;
+        .ok_or_else(|| unreadable(&args.name))?;
     if args.undo {
         // Another budget may block the restarts, and a separate update would replace the way back.
         let drops_budget = args.change.besides_dropping_budget() == Some(UpdateFlags::default());
@@ -73,8 +73,8 @@ pub(crate) async fn desired_ensemble(
     with_updated_policy_mode(context, desired, detection).await
 }
 
-fn unreadable(context: &Context<'_>, name: &EnsembleName) -> Error {
+fn unreadable(name: &EnsembleName) -> Error {
     let text = format!("cannot update ensemble {name}: its intent cannot be read");
-    let look = context.in_namespace(&command!("kubectl get configmap {} -o yaml", name.intent()));
+    let look = command!("kubectl get configmap {} -o yaml", name.intent());
     Error::new(Kind::Refused, text).hint(look)
 }

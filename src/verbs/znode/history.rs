@@ -86,7 +86,7 @@ pub(super) async fn run(context: &Context<'_>, mut args: HistoryArgs) -> Result<
         (None, None) => Period::All,
     };
     let Some(history) = longest_history(context, &servers, &args.path, period).await? else {
-        return Err(unavailable(context, &seen, "no server has usable logs"));
+        return Err(unavailable(&seen, "no server has usable logs"));
     };
     let (changes, since) = (&history.changes, history.listed_since);
     let in_period = || changes.iter().filter(|it| since <= it.end.zxid);
@@ -168,11 +168,7 @@ fn print_extent(
             args.path
         );
         if args.since.is_none() {
-            ui.hint(
-                &context.in_namespace(
-                    &more.purpose("these are the latest changes; to see a day of them"),
-                ),
-            );
+            ui.hint(&more.purpose("these are the latest changes; to see a day of them"));
         }
         return;
     }
@@ -186,7 +182,7 @@ fn print_extent(
         ui.warning(&format!(
             "its older logs are not listed, because they have a gap after {last}"
         ));
-        for hint in copy_hints(context, seen, [id]) {
+        for hint in copy_hints(seen, [id]) {
             ui.hint(&hint);
         }
     }
@@ -294,9 +290,7 @@ fn print_incidents(
             .flag("--from", ["FILE"])
             .flag("--path", [&args.path]);
         if !history.has_more {
-            ui.hint(&context.in_namespace(
-                &older.purpose("to undo a change that is older than the logs, use a backup"),
-            ));
+            ui.hint(&older.purpose("to undo a change that is older than the logs, use a backup"));
         }
         return;
     };
@@ -356,7 +350,5 @@ fn print_incidents(
     } else {
         ""
     };
-    ui.hint(
-        &context.in_namespace(&undo(likeliest).purpose(format!("to undo {likeliest}{source}"))),
-    );
+    ui.hint(&undo(likeliest).purpose(format!("to undo {likeliest}{source}")));
 }

@@ -4,6 +4,7 @@ use crate::cluster::server::admin_report::access_settings;
 use crate::engine::plan_output::print_view;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::error::Error;
+use crate::text::text;
 use crate::verbs::znode::args::PathArgs;
 use crate::verbs::znode::args::SetQuotaArgs;
 use crate::verbs::znode::args::SubtreeArgs;
@@ -57,8 +58,9 @@ async fn check_enforcement(client: &mut ZnodeClient<'_>) -> Result<Option<bool>,
             if !client.seen.is_third_party() {
                 let enforce = CONFIG.set_entry("enforceQuota", true);
                 let update = context.look_up_advice(&client.seen.name, &enforce).await;
-                context.ui.hint(&format!(
-                    "to enforce them, with a rolling restart: {update}"
+                context.ui.hint(&text!(
+                    "to enforce them, with a rolling restart: {}",
+                    update
                 ));
             }
         }

@@ -17,6 +17,7 @@ use crate::observation::object_facts::server_id;
 use crate::plan::quota_room;
 use crate::plan::quota_room::Usage;
 use crate::plan::quota_room::one_of;
+use crate::text::text;
 
 /// Counts the objects that these servers of `ensemble` still lack. It refuses only what is certain to fail.
 pub(crate) async fn check(
@@ -47,10 +48,11 @@ pub(crate) async fn check(
     let Some(why) = quota_room::shortfall_of_new(&limits, &new).or(rejection) else {
         return Ok(());
     };
-    let describe = context.in_namespace(&command!("kubectl describe resourcequota"));
+    let describe = command!("kubectl describe resourcequota");
     Err(
-        Error::new(Kind::Refused, format!("the new servers do not fit: {why}")).hint(format!(
-            "have the quota changed or make room in it, and try again: {describe}"
+        Error::new(Kind::Refused, format!("the new servers do not fit: {why}")).hint(text!(
+            "have the quota changed or make room in it, and try again: {}",
+            describe
         )),
     )
 }

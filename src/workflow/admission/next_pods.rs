@@ -15,6 +15,7 @@ use crate::ensemble::object_fields::label;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::error::Error;
 use crate::plan::scheduling;
+use crate::text::text;
 
 /// The pod that a serving server gets when it is stopped.
 pub(super) struct NextPod {
@@ -71,9 +72,10 @@ pub(crate) async fn require_consistent(
         return Ok(());
     }
     let why = format!("container {name} has runAsUser: 0, which runAsNonRoot: true forbids");
-    Err(pod_references::refusal(ensemble, &why).hint(format!(
-        "update the ensemble with a {POD_TEMPLATE} that sets runAsNonRoot: false, or another user, \
-         in the securityContext of that container"
+    Err(pod_references::refusal(ensemble, &why).hint(text!(
+        "update the ensemble with a {} that sets runAsNonRoot: false, or another user, \
+         in the securityContext of that container",
+        POD_TEMPLATE
     )))
 }
 

@@ -31,6 +31,8 @@ use crate::plan::quota_room::parse_rejection;
 use crate::plan::quota_room::pod_usage;
 use crate::plan::scheduling::demands_no_more;
 use crate::plan::step::Step;
+use crate::text::Text;
+use crate::text::text;
 use crate::ui::PromptError;
 use crate::workflow::admission::next_pods;
 use crate::workflow::admission::next_pods::NextPod;
@@ -63,7 +65,7 @@ pub(crate) struct PodChange<'a> {
 /// A reason why the new pods would not run, and what to do about it.
 struct Objection {
     why: String,
-    hint: String,
+    hint: Text,
 }
 
 /// Like `check`, for steps that keep the pod templates. Their client dry run skips admission.
@@ -119,7 +121,7 @@ pub(crate) async fn try_restart(context: &Context<'_>, seen: &Observed) -> Optio
             Ok(()) => Ok(find_objection(context, &change, &pods)
                 .await?
                 .map(|it| it.why)),
-            Err(refusal) => Ok::<_, Fault>(Some(refusal.message)),
+            Err(refusal) => Ok::<_, Fault>(Some(context.ui.word(&refusal))),
         }
     };
     Some(match Box::pin(objection).await {
@@ -303,11 +305,11 @@ async fn find_objection(
     Ok(Some(Objection {
         why: format!("Kubernetes would reject the new pod of server {id}: {reason}"),
         hint: if fault.rejection() == Some(Rejection::LimitRange) {
-            context.in_namespace(&command!("kubectl describe limitranges"))
+            command!("kubectl describe limitranges").into()
         } else {
             "fix the cause and run the same command again, or update the ensemble to settings \
              that are allowed"
-                .to_owned()
+                .into()
         },
     }))
 }
@@ -354,7 +356,7 @@ fn check_heap(change: &PodChange<'_>, id: ServerId, admitted: &Pod) -> Option<Ob
             "admission lowers the memory limit of the new pods to {limit}, below their heap of \
              {heap}Mi"
         ),
-        hint: format!(
+        hint: text!(
             "have the webhook or policy that sets the limit changed, or update the ensemble with \
              {}",
             MEMORY.set(&limit)
@@ -387,7 +389,7 @@ async fn check_quotas(
                 "the new pods would not fit: {}",
                 limit.shortfall(&old, &usage)?
             ),
-            hint: context.in_namespace(&command!("kubectl describe resourcequota {}", limit.quota)),
+            hint: command!("kubectl describe resourcequota {}", limit.quota).into(),
         })
     };
     let grows = |old: &Usage| usage.iter().any(|(key, it)| old.get(key) < Some(it));

@@ -19,6 +19,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::plan::create::start_resume_or_refuse::Begin;
+use crate::text::text;
 use crate::workflow::backup_schedule;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::credentials::required_secrets;
@@ -68,7 +69,7 @@ pub(super) async fn apply_objects(
         match Box::pin(required_secrets::ensure(context, &ensemble, is_new)).await {
             // After a restore, the servers must start again with the Secrets that they had.
             Err(error) if options.must_exist && error.kind == Kind::Cluster => context.ui.warning(
-                &format!("the certificates and logins were not checked: {error}"),
+                &text!("the certificates and logins were not checked: {}", error),
             ),
             ensured => ensured?,
         }
@@ -84,9 +85,7 @@ pub(super) async fn apply_objects(
         Err(fault) if fault.is_stale() && context.cluster.has_ended(apply_options.held).await => {
             return Ok(None);
         }
-        rest => {
-            rest.map_err(|fault| partial_creation_error(context, found, fault, apply_options))?
-        }
+        rest => rest.map_err(|fault| partial_creation_error(found, fault, apply_options))?,
     };
     context.print_api_warnings();
     let made: Vec<AppliedObject> = created.into_iter().chain(rest).collect();
@@ -130,7 +129,7 @@ async fn settle_seal_copy(
             "if all claims are empty, delete the remains, including the \
              passwords, and create it again",
         );
-        context.ui.hint(&context.in_namespace(&delete));
+        context.ui.hint(&delete);
         return Ok(true);
     }
     if !apply_options.dry_run {
@@ -156,9 +155,9 @@ async fn settle_seal_copy(
                             .args(["-n", &context.cluster.namespace])
                             .as_administrator(),
                     )
-                    .hint(format!(
+                    .hint(text!(
                         "or delete what is left of it, including its passwords: {}",
-                        context.in_namespace(&delete)
+                        delete
                     ))
             };
             error.caused_by(fault).hint("run the same command again")

@@ -14,6 +14,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::poll;
+use crate::text::text;
 
 /// The timeout for deleting the disks.
 const DELETE_TIMEOUT: Duration = Duration::from_secs(60);
@@ -36,16 +37,16 @@ pub(crate) async fn discard(
         return Ok(false);
     }
     if !matches!(existing.intent, Intent::Absent) {
-        let create = context.in_namespace(&command!("kubectl zk create {}", name));
-        let delete = context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
+        let create = command!("kubectl zk create {}", name);
+        let delete = command!("kubectl zk delete {} --delete-data", name);
         return Err(Error::new(
             Kind::Refused,
             format!(
                 "ensemble {name} exists: --discard-data only throws away the data of a deleted one"
             ),
         )
-        .hint(format!("to continue with it and its data: {create}"))
-        .hint(format!("or delete all data, permanently: {delete}")));
+        .hint(text!("to continue with it and its data: {}", create))
+        .hint(text!("or delete all data, permanently: {}", delete)));
     }
     let objects = unused_objects(context, name).await?;
     let names: Vec<String> = objects.iter().map(ToString::to_string).collect();
@@ -67,12 +68,11 @@ pub(crate) async fn discard(
         let left = context.cluster.owned_objects(name).await?;
         Ok::<_, Error>((!left.iter().any(is_old)).then_some(true))
     });
-    gone.await
-        .map_err(|error| explain_timeout(context, name, error))
+    gone.await.map_err(|error| explain_timeout(name, error))
 }
 
 /// A finalizer keeps a disk as long as any pod uses it.
-fn explain_timeout(context: &Context<'_>, name: &EnsembleName, error: Error) -> Error {
+fn explain_timeout(name: &EnsembleName, error: Error) -> Error {
     if error.kind != Kind::Deadline {
         return error;
     }
@@ -80,10 +80,7 @@ fn explain_timeout(context: &Context<'_>, name: &EnsembleName, error: Error) -> 
     let describe = command!("kubectl describe pvc -l {}={}", labels::INSTANCE, name);
     Error::new(Kind::Deadline, text)
         .caused_by(error)
-        .hint(format!(
-            "see what still uses it: {}",
-            context.in_namespace(&describe)
-        ))
+        .hint(text!("see what still uses it: {}", describe))
         .hint("then run the same command again")
 }
 
@@ -97,12 +94,12 @@ async fn unused_objects(
         object.kind == delete::Kind::StatefulSet || object.name == name.intent()
     };
     if objects.iter().any(lives) || !context.cluster.remaining_pods(name).await?.is_empty() {
-        let create = context.in_namespace(&command!("kubectl zk create {}", name));
-        let delete = context.in_namespace(&command!("kubectl zk delete {}", name));
+        let create = command!("kubectl zk create {}", name);
+        let delete = command!("kubectl zk delete {}", name);
         let text = format!("ensemble {name} exists: its data is in use");
         return Err(Error::new(Kind::Refused, text)
-            .hint(format!("to continue with it and its data: {create}"))
-            .hint(format!("or to delete it and keep its disks: {delete}")));
+            .hint(text!("to continue with it and its data: {}", create))
+            .hint(text!("or to delete it and keep its disks: {}", delete)));
     }
     Ok(objects)
 }

@@ -36,8 +36,10 @@ use crate::rights::first_resource_name;
 use crate::rights::requirement::IfDenied;
 use crate::rights::requirement::NETWORK_POLICIES;
 use crate::rights::requirement::Need;
+use crate::text::Text;
+use crate::text::text;
 use crate::view::check::CheckResult;
-use crate::view::check::CheckedView;
+use crate::view::preflight::PreflightCheck;
 use crate::view::preflight::PreflightView;
 use crate::workflow::admission::helper_pods;
 use crate::workflow::create::admission::check_quotas;
@@ -110,11 +112,16 @@ pub(crate) async fn run_checks(
     checks.extend([class, nodes, network]);
     checks.extend(before.settings());
     let namespace = &context.cluster.namespace;
-    Ok(PreflightView::new(before.ensemble, namespace, checks))
+    Ok(PreflightView::new(
+        before.ensemble,
+        namespace,
+        checks,
+        &context.ui.wording(),
+    ))
 }
 
 impl PreflightChecks<'_> {
-    async fn permissions(&self) -> CheckedView {
+    async fn permissions(&self) -> PreflightCheck {
         let (id, fine) = ("rights", "you have the rights that `create` needs");
         let is_needed = |need: &Need| {
             let is_asked = need.resource != NETWORK_POLICIES || self.ensemble.network_policy;
@@ -139,14 +146,12 @@ impl PreflightChecks<'_> {
             return check_result(id, fine, Ok(()));
         }
         let what = format!("these rights are missing: {}", missing.join(", "));
-        let role = self
-            .context
-            .in_namespace(&command!("kubectl zk rbac create"));
-        CheckedView::before(id, CheckResult::Critical, what, Some(role))
+        let role = command!("kubectl zk rbac create");
+        PreflightCheck::new(id, CheckResult::Critical, what).with_fix(role)
     }
 
     /// Runs the checks that `create` itself performs before it creates anything.
-    async fn name(&self, hidden: Option<Fault>) -> CheckedView {
+    async fn name(&self, hidden: Option<Fault>) -> PreflightCheck {
         let (id, fine) = ("name", "the name is free, or the ensemble's own");
         let Some(found) = self.found else {
             return check_result(id, fine, hidden.map_or(Ok(()), Err));
@@ -154,7 +159,7 @@ impl PreflightChecks<'_> {
         if !found.terminating.is_empty() {
             let going = found.terminating.join(", ");
             let why = format!("{fine}: `create` waits until these are deleted: {going}");
-            return CheckedView::before(id, CheckResult::Unknown, why, None);
+            return PreflightCheck::new(id, CheckResult::Unknown, why);
         }
         let begun = plan_creation(self.context, found).await;
         match begun.and_then(|_| check_create_conflict(self.context, self.ensemble, found)) {
@@ -165,7 +170,7 @@ impl PreflightChecks<'_> {
 
     /// Checks admission. Skipped for an existing ensemble, which was admitted and already counts
     /// against quotas.
-    async fn admission(&self) -> Vec<CheckedView> {
+    async fn admission(&self) -> Vec<PreflightCheck> {
         let (pod, disk) = (
             "Kubernetes accepts a server's pod",
             "Kubernetes accepts a server's disk",
@@ -212,9 +217,9 @@ impl PreflightChecks<'_> {
     }
 
     /// Only warns, because `create` needs neither pod, and there may never be a schedule.
-    async fn helper_pods(&self) -> Vec<CheckedView> {
+    async fn helper_pods(&self) -> Vec<PreflightCheck> {
         let Rule { id, fine, .. } = REFUSED_HELPER;
-        let row = |result: CheckResult, text: String| CheckedView::before(id, result, text, None);
+        let row = |result: CheckResult, text: String| PreflightCheck::new(id, result, text);
         let mut trials = helper_pods::try_both(self.context, self.ensemble, None).await;
         if matches!(trials.backup, PodTrial::Admitted) && !self.found.is_some_and(exists) {
             trials.backup = helper_pods::room_beside_new_servers(self.context, self.ensemble).await;
@@ -243,7 +248,7 @@ impl PreflightChecks<'_> {
     }
 
     /// Manually created volumes need only a class name, not a StorageClass object.
-    async fn class(&self) -> CheckedView {
+    async fn class(&self) -> PreflightCheck {
         let (id, fine) = ("storage-class", "the disks have a StorageClass");
         if let Some(why) = self.has_no_new_disks() {
             return skipped(id, fine, why);
@@ -263,11 +268,11 @@ impl PreflightChecks<'_> {
             answer => return check_result(id, fine, answer.map(drop)),
         };
         let fix = command!("kubectl get storageclass").in_cluster();
-        CheckedView::before(id, CheckResult::Warning, what, Some(fix))
+        PreflightCheck::new(id, CheckResult::Warning, what).with_fix(fix)
     }
 
     /// Only warns, because an autoscaler may add nodes. Ignores the nodes' current workloads.
-    async fn nodes(&self) -> CheckedView {
+    async fn nodes(&self) -> PreflightCheck {
         let (id, fine) = ("nodes", "there are nodes for all servers");
         let nodes = match self.context.cluster.all_nodes().await {
             Ok(nodes) => nodes,
@@ -285,11 +290,11 @@ impl PreflightChecks<'_> {
             ),
         };
         let fix = command!("kubectl describe nodes").in_cluster();
-        CheckedView::before(id, CheckResult::Warning, what, Some(fix))
+        PreflightCheck::new(id, CheckResult::Warning, what).with_fix(fix)
     }
 
     /// Only warns, because not every cluster enforces network policies.
-    async fn network(&self) -> CheckedView {
+    async fn network(&self) -> PreflightCheck {
         let (id, fine) = (
             "network",
             "no NetworkPolicy keeps the servers from each other",
@@ -310,15 +315,14 @@ impl PreflightChecks<'_> {
                     .await
             }
             (true, false) => {
-                format!(
+                text!(
                     "add {}: it lets the servers reach each other",
                     NETWORK_POLICY.set("isolated")
                 )
             }
             (false, _) => {
                 let show = command!("kubectl describe networkpolicy").args(&outwards);
-                self.context
-                    .in_namespace(&show.purpose("ask its owner to allow that egress"))
+                show.purpose("ask its owner to allow that egress").into()
             }
         };
         let names: BTreeSet<String> = inwards.into_iter().chain(outwards).collect();
@@ -326,13 +330,13 @@ impl PreflightChecks<'_> {
         let what = format!(
             "no NetworkPolicy lets the servers reach each other at ports {PEER_PORT} and {ELECTION_PORT}, so they would find no quorum: {names}"
         );
-        CheckedView::before(id, CheckResult::Warning, what, Some(fix))
+        PreflightCheck::new(id, CheckResult::Warning, what).with_fix(fix)
     }
 
-    fn settings(&self) -> Vec<CheckedView> {
+    fn settings(&self) -> Vec<PreflightCheck> {
         let (id, fine) = ("settings", "nothing is unwise about the settings");
         let advice = self.ensemble.warnings().into_iter();
-        let vulnerabilities = self.ensemble.vulnerabilities();
+        let vulnerabilities = self.ensemble.vulnerabilities().map(Text::from);
         let warnings = advice.map(|what| {
             let is_info = vulnerabilities.as_ref() == Some(&what);
             let result = if is_info {
@@ -340,9 +344,9 @@ impl PreflightChecks<'_> {
             } else {
                 CheckResult::Warning
             };
-            CheckedView::before(id, result, what, None)
+            PreflightCheck::new(id, result, what)
         });
-        let warnings: Vec<CheckedView> = warnings.collect();
+        let warnings: Vec<PreflightCheck> = warnings.collect();
         if warnings.is_empty() {
             vec![check_result(id, fine, Ok(()))]
         } else {
@@ -352,13 +356,13 @@ impl PreflightChecks<'_> {
 }
 
 /// Converts an API response to a check result. Only a rejection would block `create`.
-fn check_result(id: &'static str, fine: &str, answer: Result<(), Fault>) -> CheckedView {
+fn check_result(id: &'static str, fine: &str, answer: Result<(), Fault>) -> PreflightCheck {
     let unknown = |why: String| {
         let why = format!("{fine}: {why}");
-        CheckedView::before(id, CheckResult::Unknown, why, None)
+        PreflightCheck::new(id, CheckResult::Unknown, why)
     };
     match answer {
-        Ok(()) => CheckedView::before(id, CheckResult::Ok, fine.to_owned(), None),
+        Ok(()) => PreflightCheck::new(id, CheckResult::Ok, fine),
         Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
             unknown(format!("this right is missing: {}", denied.right))
         }
@@ -370,11 +374,11 @@ fn check_result(id: &'static str, fine: &str, answer: Result<(), Fault>) -> Chec
     }
 }
 
-fn skipped(id: &'static str, fine: &str, why: &str) -> CheckedView {
-    CheckedView::before(id, CheckResult::Skipped, format!("{fine}: {why}"), None)
+fn skipped(id: &'static str, fine: &str, why: &str) -> PreflightCheck {
+    PreflightCheck::new(id, CheckResult::Skipped, format!("{fine}: {why}"))
 }
 
-fn critical_result(id: &'static str, error: Error) -> CheckedView {
-    let fix = Some(error.hints.join("; ")).filter(|hints| !hints.is_empty());
-    CheckedView::before(id, CheckResult::Critical, error.message, fix)
+fn critical_result(id: &'static str, error: Error) -> PreflightCheck {
+    PreflightCheck::new(id, CheckResult::Critical, error.message)
+        .with_fix(Text::join(error.hints, "; "))
 }

@@ -8,6 +8,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::plan::incident::released_volumes::Remains;
+use crate::text::text;
 use crate::ui::PromptError;
 
 /// Without a terminal, Released volumes cause only a warning, because `delete --delete-data` leaves
@@ -39,7 +40,7 @@ pub(super) async fn check(
             format!("cannot create ensemble {name}: {why}"),
         )
     } else {
-        context.ui.warning(&format!(
+        context.ui.warning(&text!(
             "{}; the new ensemble will not have that data",
             step.cause
         ));

@@ -34,6 +34,7 @@ use crate::plan::create::start_resume_or_refuse;
 use crate::plan::create::start_resume_or_refuse::Begin;
 use crate::plan::create::start_resume_or_refuse::Refusal;
 use crate::poll;
+use crate::text::text;
 use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::discard_data;
 use crate::workflow::create::options::CreateOptions;
@@ -153,7 +154,6 @@ pub(super) async fn plan_creation(
         (other, _) => other,
     };
     Err(create_refusal_error(
-        context,
         &found.ensemble,
         exists(found),
         refusal,
@@ -186,8 +186,7 @@ pub(super) fn check_create_conflict(
             );
             let finish = change.aim.suggestion(name);
             Err(finish.into_iter().fold(error, |error, command| {
-                let command = context.in_namespace(&command);
-                error.hint(format!("finish that first: {command}"))
+                error.hint(text!("finish that first: {}", command))
             }))
         }
         _ => Ok(resolution),
@@ -292,9 +291,9 @@ async fn preflight(
             found = Box::pin(with_running_quorum_tls(context, found)).await?;
         }
         if found.terminating.is_empty() {
-            require_restored_disk(context, &found, options)?;
-            require_retained_tls_mode(context, &found, options, &remembered.borrow())?;
-            require_restored_settings(context, &found, options, &remembered.borrow())?;
+            require_restored_disk(&found, options)?;
+            require_retained_tls_mode(&found, options, &remembered.borrow())?;
+            require_restored_settings(&found, options, &remembered.borrow())?;
             if options.discard_data {
                 retained_settings::warn_of_discarded(context, &found, desired);
             } else if let Some(flags) = &options.flags {
@@ -316,7 +315,7 @@ async fn preflight(
         (Kind::Deadline, Some(thing)) => {
             Error::new(Kind::Deadline, format!("{thing} is still being deleted"))
                 .caused_by(error)
-                .hint(context.in_namespace(&command!("kubectl get {} -o yaml", thing)))
+                .hint(command!("kubectl get {} -o yaml", thing))
         }
         _ => error,
     })
@@ -353,7 +352,6 @@ async fn with_running_quorum_tls(
 
 /// Retained disks have the member list of their TLS mode, which only `update` can change.
 fn require_retained_tls_mode(
-    context: &Context<'_>,
     found: &Preflight,
     options: &CreateOptions,
     remembered: &Intent,
@@ -370,10 +368,8 @@ fn require_retained_tls_mode(
             mode.as_str()
         );
         return Err(Error::new(Kind::Refused, text).hint(
-            context.in_namespace(
-                &command!("kubectl zk create {}", name)
-                    .purpose("start it as it was, and then change the mode with update"),
-            ),
+            command!("kubectl zk create {}", name)
+                .purpose("start it as it was, and then change the mode with update"),
         ));
     }
     // The retained JAAS file is merged into the flags later, and the result is checked then.

@@ -8,12 +8,12 @@ use crate::ensemble::observed::Intent;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 use crate::workflow::create::options::CreateOptions;
 
 /// Fails if the restored disk is missing. Otherwise an empty ensemble would be bootstrapped and
 /// mistaken for the backup.
 pub(super) fn require_restored_disk(
-    context: &Context<'_>,
     found: &Preflight,
     options: &CreateOptions,
 ) -> Result<(), Error> {
@@ -22,7 +22,7 @@ pub(super) fn require_restored_disk(
         return Ok(());
     }
     if options.must_exist {
-        return Err(replaced_error_with_hint(context, &found.ensemble.name));
+        return Err(replaced_error_with_hint(&found.ensemble.name));
     }
     Err(replaced_error().hint("run the same command again"))
 }
@@ -36,14 +36,14 @@ pub(super) async fn require_restored_uuid(
 ) -> Result<(), Error> {
     match &options.restored {
         Some(uuid) if *uuid != context.cluster.uuid(name).await? => {
-            Err(replaced_error_with_hint(context, name))
+            Err(replaced_error_with_hint(name))
         }
         _ => Ok(()),
     }
 }
 
-fn replaced_error_with_hint(context: &Context<'_>, name: &EnsembleName) -> Error {
-    replaced_error().hint(context.in_namespace(&command!("kubectl zk status {}", name)))
+fn replaced_error_with_hint(name: &EnsembleName) -> Error {
+    replaced_error().hint(command!("kubectl zk status {}", name))
 }
 
 fn replaced_error() -> Error {
@@ -54,7 +54,6 @@ fn replaced_error() -> Error {
 /// Refuses flags that would drop the backup's settings, which are recorded on the disk. Flags
 /// describe a whole ensemble, not a patch.
 pub(super) fn require_restored_settings(
-    context: &Context<'_>,
     found: &Preflight,
     options: &CreateOptions,
     remembered: &Intent,
@@ -75,8 +74,8 @@ pub(super) fn require_restored_settings(
         "cannot create ensemble {name}: its backup was restored with other settings: {}",
         listed.join("; ")
     );
-    let create = context.in_namespace(&command!("kubectl zk create {}", name));
+    let create = command!("kubectl zk create {}", name);
     Err(Error::new(Kind::Refused, text)
-        .hint(format!("to keep them: {create}"))
+        .hint(text!("to keep them: {}", create))
         .hint("to change only what your flags say, add --from and the same backup"))
 }

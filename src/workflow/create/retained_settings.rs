@@ -15,6 +15,7 @@ use crate::flags::create::EnsembleFlags;
 use crate::plan::guard::Evidence;
 use crate::plan::guard::Transition;
 use crate::plan::guard::review;
+use crate::text::text;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard;
 
@@ -44,12 +45,10 @@ pub(super) async fn keep(
         return Ok(found);
     }
     let merged = merged.map_err(|error| {
-        error.hint(
-            context.in_namespace(&command!("kubectl zk create {}", name).purpose(
-                "the retained disks supply the omitted settings; start it as it was, and then use \
+        error.hint(command!("kubectl zk create {}", name).purpose(
+            "the retained disks supply the omitted settings; start it as it was, and then use \
                  update",
-            )),
-        )
+        ))
     })?;
     guard::check_retained(context, retained, &merged)?;
     if merged == found.ensemble {
@@ -78,7 +77,7 @@ pub(super) fn warn_of_discarded(context: &Context<'_>, found: &Preflight, desire
     // `found` has the security settings of the disks, where no flag replaces them.
     let transition = Transition::between(&found.ensemble, desired);
     if let Some(exposure) = review(&transition, &Evidence::default()).exposure {
-        context.ui.warning(&format!(
+        context.ui.warning(&text!(
             "--discard-data also discards the security settings; to protect the new ensemble like \
              the old one, add {}",
             exposure.flags

@@ -60,8 +60,7 @@ pub(crate) async fn superuser_session(
         "the servers do not accept the password in Secret {}, which they read only when they start",
         name.identity()
     );
-    Err(Error::new(Kind::Cluster, text)
-        .hint(context.in_namespace(&command!("kubectl zk restart {}", name))))
+    Err(Error::new(Kind::Cluster, text).hint(command!("kubectl zk restart {}", name)))
 }
 
 /// Calls `each` with the path and the ACL of `root` and of its descendants.

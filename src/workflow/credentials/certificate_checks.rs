@@ -15,6 +15,8 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
 use crate::manifest::credential_secrets;
+use crate::text::Text;
+use crate::text::text;
 
 const ALL_FILES: &str = "tls.crt,tls.key,ca.crt";
 
@@ -27,7 +29,7 @@ pub(super) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<
     let secret = require_loadable(context, name, secret.as_ref())?;
     if let Some(why) = secret.rejection(context.cluster.api_time()) {
         if why.is_fatal() && !Box::pin(adds_no_risk(context, ensemble)).await {
-            return Err(refusal(context, name, &why.to_string(), &why.remedy(name)));
+            return Err(refusal(name, &why.to_string(), &why.remedy(name)));
         }
         warn(context, name, &why);
     }
@@ -99,8 +101,9 @@ pub(crate) fn require_loadable<'a>(
     secret: Option<&'a TlsSecret>,
 ) -> Result<&'a TlsSecret, Error> {
     let Some(secret) = secret else {
-        let text = format!(
-            "Secret {name} of {TLS_SECRET} does not exist in namespace {}",
+        let text = text!(
+            "Secret {name} of {} does not exist in namespace {}",
+            TLS_SECRET,
             context.cluster.namespace
         );
         let create = command!(
@@ -110,29 +113,24 @@ pub(crate) fn require_loadable<'a>(
         );
         return Err(Error::new(Kind::NotFound, text)
             .caused_by(Setback::MissingDependency)
-            .hint(context.in_namespace(&create)));
+            .hint(create));
     };
     match &secret.load_problem {
-        Some(why) => Err(refusal(context, name, &why.to_string(), &why.remedy(name))),
+        Some(why) => Err(refusal(name, &why.to_string(), &why.remedy(name))),
         None => Ok(secret),
     }
 }
 
 /// Fails if the Secret's PEM files need converting, which the scripts of an earlier release cannot do.
-pub(crate) fn require_tidy(
-    context: &Context<'_>,
-    seen: &Observed,
-    name: &str,
-    secret: &TlsSecret,
-) -> Result<(), Error> {
+pub(crate) fn require_tidy(seen: &Observed, name: &str, secret: &TlsSecret) -> Result<(), Error> {
     let Some(why) = secret.untidiness.filter(|_| seen.has_earlier_tls_script()) else {
         return Ok(());
     };
     let text =
         format!("Secret {name} {why}, which the pods of an earlier plugin version cannot load");
-    let update = context.in_namespace(&command!("kubectl zk update {}", seen.name));
+    let update = command!("kubectl zk update {}", seen.name);
     Err(Error::new(Kind::Refused, text)
-        .hint(format!("to replace them with pods that can: {update}")))
+        .hint(text!("to replace them with pods that can: {}", update)))
 }
 
 /// Warns that clients reject the certificate, and says how to store a better one.
@@ -145,10 +143,10 @@ pub(crate) fn warn(context: &Context<'_>, name: &str, why: &Rejection) {
     } else {
         ALL_FILES
     };
-    context.ui.hint(&format!(
+    context.ui.hint(&text!(
         "{}: {}",
         why.remedy(name),
-        store_command(context, name, files)
+        store_command(name, files)
     ));
 }
 
@@ -159,20 +157,18 @@ fn warn_of_missing_names(context: &Context<'_>, ensemble: &Ensemble, secret: &Tl
     }
 }
 
-fn refusal(context: &Context<'_>, name: &str, why: &str, remedy: &str) -> Error {
-    Error::new(Kind::Refused, format!("Secret {name} {why}")).hint(format!(
-        "{remedy}: {}",
-        store_command(context, name, ALL_FILES)
-    ))
+fn refusal(name: &str, why: &str, remedy: &str) -> Error {
+    Error::new(Kind::Refused, format!("Secret {name} {why}"))
+        .hint(text!("{remedy}: {}", store_command(name, ALL_FILES)))
 }
 
 /// The command that stores files of the working directory in a Secret, and keeps its other keys.
-fn store_command(context: &Context<'_>, name: &str, files: &str) -> String {
+fn store_command(name: &str, files: &str) -> Text {
     let print = command!(
         "kubectl create secret generic {} --from-file {} --dry-run=client -o json",
         name,
         files
     );
     let patch = command!("kubectl patch secret {} --patch-file /dev/stdin", name);
-    format!("{} | {}", print.in_cluster(), context.in_namespace(&patch))
+    text!("{} | {}", print.in_cluster(), patch)
 }

@@ -77,16 +77,14 @@ impl CertificateRun<'_> {
         if !has_clients || !matches!(self.rotation, Rotation::Nothing | Rotation::Due) {
             return Ok(());
         }
-        let (context, name) = (self.context, &seen.name);
+        let name = &seen.name;
         let text = format!(
             "the client CA of ensemble {name} is lost, and a certificate from another would lock \
              out its TLS clients"
         );
         let restore = restore_command(name).purpose("if you have an encrypted backup");
         let rotate = command!("kubectl zk tls rotate {}", name).purpose("otherwise");
-        Err(Error::new(Kind::Refused, text)
-            .hint(context.in_namespace(&restore))
-            .hint(context.in_namespace(&rotate)))
+        Err(Error::new(Kind::Refused, text).hint(restore).hint(rotate))
     }
 
     /// Returns the steps that were performed.
@@ -107,10 +105,7 @@ impl CertificateRun<'_> {
                 format!("could not update the certificates of ensemble {name} in time"),
             )
             .caused_by(reason.take())
-            .hint(
-                self.context
-                    .in_namespace(&command!("kubectl zk tls status {}", name)),
-            )
+            .hint(command!("kubectl zk tls status {}", name))
             .hint(RUN_AGAIN),
             Kind::Interrupted | Kind::Terminated => {
                 error.hint(format!("nothing is lost: {RUN_AGAIN}"))
@@ -227,7 +222,7 @@ impl Reconciler for CertificateReconciler<'_> {
             Err(fault) if fault.is_transient() => return Ok(self.wait(fault.to_string())),
             observed => observed?,
         };
-        let seen = seen.ok_or_else(|| deleted_error(context, &ensemble.name))?;
+        let seen = seen.ok_or_else(|| deleted_error(&ensemble.name))?;
         let stored = &secrets.certificates(ensemble);
         let handshakes = if waits {
             cluster.handshakes(&seen).await
@@ -285,7 +280,7 @@ impl Reconciler for CertificateReconciler<'_> {
         {
             let secret =
                 certificate_checks::require_loadable(context, name, stored.external.as_ref())?;
-            certificate_checks::require_tidy(context, &seen, name, secret)?;
+            certificate_checks::require_tidy(&seen, name, secret)?;
         }
         Ok(self.wait(pending(domain).unwrap_or_default()))
     }

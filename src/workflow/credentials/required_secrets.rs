@@ -28,6 +28,7 @@ use crate::manifest::identity_secret::PASSWORD;
 use crate::manifest::user_records;
 use crate::observation::object_facts;
 use crate::plan::certificates::Rotation;
+use crate::text::text;
 use crate::workflow::credentials::certificate_checks;
 use crate::workflow::credentials::certificate_rotation;
 use crate::workflow::credentials::certificate_rotation::CertificateRun;
@@ -69,20 +70,18 @@ async fn check_names(
         let is_login = credential_secrets::text(&secret, USERNAME)
             .is_some_and(|it| name.user_secret(it) == secret_name);
         if !is_login && !object_facts::is_ours(&secret.metadata, name) {
-            return Err(name_taken_error(context, name, &secret_name));
+            return Err(name_taken_error(name, &secret_name));
         }
     }
     Ok(())
 }
 
-pub(crate) fn name_taken_error(context: &Context<'_>, name: &EnsembleName, secret: &str) -> Error {
+pub(crate) fn name_taken_error(name: &EnsembleName, secret: &str) -> Error {
     Error::new(
         Kind::Refused,
         format!("Secret {secret} exists, and does not belong to ensemble {name}"),
     )
-    .hint(context.in_namespace(
-        &command!("kubectl describe secret {}", secret).purpose("to see whose it is"),
-    ))
+    .hint(command!("kubectl describe secret {}", secret).purpose("to see whose it is"))
 }
 
 /// Issues the certificates that are missing, unusable, due or lack a name. The servers load them
@@ -155,7 +154,7 @@ pub(crate) async fn ensure(
         cluster
             .register_secrets(&ensemble.name, |names| names.extend(required.clone()))
             .await
-            .map_err(|fault| missing_identity_error(context, &ensemble.name, fault))?;
+            .map_err(|fault| missing_identity_error(&ensemble.name, fault))?;
         for (user, revision) in ensemble
             .security
             .sasl_users
@@ -261,8 +260,7 @@ pub(crate) async fn with_current_users(
             {
                 let (name, secret) = (&current.name, current.name.user_secret(&user));
                 let text = format!("Secret {secret} {problem}, which SASL cannot use");
-                let passwd =
-                    context.in_namespace(&command!("kubectl zk user passwd {} {}", name, user));
+                let passwd = command!("kubectl zk user passwd {} {}", name, user);
                 return Err(Error::new(Kind::Refused, text).hint(passwd));
             }
             users.insert(user, credential_secrets::password_revision(&secret));
@@ -307,7 +305,7 @@ pub(crate) async fn require_mountable(
             effect = "the plugin could not log in to the servers";
         }
         if let Some(problem) = problem {
-            let rotate = context.in_namespace(&command!("kubectl zk tls rotate {}", name));
+            let rotate = command!("kubectl zk tls rotate {}", name);
             return Err(refusal(effect, &secret, &problem).hint(rotate));
         }
     }
@@ -320,11 +318,13 @@ pub(crate) async fn require_mountable(
         Ok(Some(Some(why))) => (why.to_string(), why.remedy(secret)),
         Ok(Some(None)) | Err(_) => return Ok(()),
     };
-    let effect =
-        &format!("a server that starts now could not present the certificate of {TLS_SECRET}");
-    Err(refusal(effect, secret, &problem).hint(format!(
+    let effect = &context.ui.word(&text!(
+        "a server that starts now could not present the certificate of {}",
+        TLS_SECRET
+    ));
+    Err(refusal(effect, secret, &problem).hint(text!(
         "{remedy}, or first switch to the ensemble's own CA: {}",
-        context.in_namespace(&TLS_SECRET.unset().cure(name))
+        TLS_SECRET.unset().cure(name)
     )))
 }
 
@@ -342,7 +342,7 @@ pub(crate) async fn require_restartable(
         && seen.has_earlier_tls_script()
         && let Ok(Some(secret)) = certificate_checks::read(context, name).await
     {
-        certificate_checks::require_tidy(context, seen, name, &secret)?;
+        certificate_checks::require_tidy(seen, name, &secret)?;
     }
     certificate_checks::advise(context, ensemble).await;
     Ok(())

@@ -432,7 +432,10 @@ fn a_clock_that_is_behind_replaces_no_ca() {
             "{rotation:?} changed a Secret"
         );
         let error = result.unwrap_err();
-        assert!(error.to_string().contains("is not valid yet"), "{error}");
+        assert!(
+            error.message.shown().contains("is not valid yet"),
+            "{error:?}"
+        );
     }
 }
 

@@ -13,6 +13,7 @@ use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 use crate::workflow::credentials::acl_rewrite::superuser_session;
 use crate::workflow::credentials::acl_rewrite::znode_error;
 use crate::zookeeper::acl_audit::allows_anyone;
@@ -52,19 +53,19 @@ pub(crate) fn warn_of_foreign(context: &Context<'_>, ensemble: &Ensemble, user: 
             .is_on()
             .then(|| format!("x509:{}:cdrwa", x509_id(user))),
     );
-    let command = context.in_namespace(&command!(
+    let command = command!(
         "kubectl zk znode acl set {} {} {} --superuser",
         name,
         path,
         entries.join(",")
-    ));
-    context.ui.warning(&format!(
+    );
+    context.ui.warning(&text!(
         "{}; it keeps its ACL",
         foreign_path_error(path, user).message
     ));
     context
         .ui
-        .hint(&format!("to give it to that user alone: {command}"));
+        .hint(&text!("to give it to that user alone: {}", command));
 }
 
 /// Whether an ACL admits the user with every scheme that the ensemble supports.
@@ -140,8 +141,9 @@ pub(crate) async fn keep_all_occupied(
         return Ok(());
     }
     match find(context, seen, ensemble, &mut users).await {
-        Err(error) if error.kind == Kind::Refused => context.ui.warning(&format!(
-            "{error}: repeat `user create --path` to protect the other paths"
+        Err(error) if error.kind == Kind::Refused => context.ui.warning(&text!(
+            "{}: repeat `user create --path` to protect the other paths",
+            error
         )),
         found => found?,
     }

@@ -26,6 +26,8 @@ use crate::plan::client_impact::without_certificate;
 use crate::plan::guard::Client;
 use crate::plan::guard::Transition;
 use crate::poll;
+use crate::text::Text;
+use crate::text::text;
 use crate::workflow::guard::verdict::Route;
 
 /// The time allowed for every server to list its clients.
@@ -112,8 +114,9 @@ async fn list_once(
         let is_conclusive = |line: &LogLine, was_read: bool| {
             let doubt = doubt_about_log(seen, &pod.name, line, was_read);
             if let Some(why) = &doubt {
-                context.ui.warning(&format!(
-                    "not all logins at server {server} are known: {why}"
+                context.ui.warning(&text!(
+                    "not all logins at server {server} are known: {}",
+                    why
                 ));
             }
             doubt.is_none()
@@ -175,12 +178,12 @@ fn is_permanent(why: &ListingError, running: Option<&Ensemble>) -> bool {
 }
 
 /// Says why the lack of a line in a pod's log does not prove that a client has no such login.
-fn doubt_about_log(seen: &Observed, pod: &str, line: &LogLine, was_read: bool) -> Option<String> {
+fn doubt_about_log(seen: &Observed, pod: &str, line: &LogLine, was_read: bool) -> Option<Text> {
     if !was_read {
-        return Some("its log could not be read (get pods/log)".to_owned());
+        return Some("its log could not be read (get pods/log)".into());
     }
     let setting = seen.launches.setting_that_hides(pod, line)?;
-    Some(format!("{setting} may keep them out of its log"))
+    Some(text!("{} may keep them out of its log", setting))
 }
 
 /// Compares the issuers of the client ports' certificates. Returns `None` if a Secret cannot be read.

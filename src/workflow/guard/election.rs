@@ -13,6 +13,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::formatting::count;
 use crate::plan::client_impact::OWN_POD;
 use crate::plan::guard::election::Election;
+use crate::text::Text;
 
 /// If the size promises a faster snapshot, the servers' timings are not worth their requests.
 const NEGLIGIBLE: Duration = Duration::from_millis(10);
@@ -24,7 +25,7 @@ pub(super) async fn warnings(
     context: &Context<'_>,
     seen: &Observed,
     election: &Election,
-) -> Vec<String> {
+) -> Vec<Text> {
     if seen.forecast().is_none_or(|it| it.snapshot < NEGLIGIBLE) {
         return Vec::new();
     }
@@ -33,8 +34,13 @@ pub(super) async fn warnings(
     context.cluster.set_forecast(&seen.name, seen.forecast());
     let mut all = Vec::new();
     if let Some((pause, text)) = election.pause(&seen) {
-        all.push(text);
-        all.extend(short_sessions(context, &seen, pause).await);
+        all.push(text.into());
+        all.extend(
+            short_sessions(context, &seen, pause)
+                .await
+                .into_iter()
+                .map(Text::from),
+        );
     }
     all.extend(election.danger(&seen));
     all

@@ -19,6 +19,8 @@ use crate::health::impact::Objections;
 use crate::health::rule::Case;
 use crate::manifest::credential_secrets;
 use crate::plan::incident::secrets;
+use crate::text::Text;
+use crate::text::text;
 use crate::workflow::guard::verdict::Route;
 
 /// Returns the warnings about a change that may proceed. No flag accepts the loss of a disk.
@@ -27,7 +29,7 @@ pub(super) fn check(
     change: &Change<'_>,
     action: &str,
     route: Route,
-) -> Result<Vec<String>, Error> {
+) -> Result<Vec<Text>, Error> {
     let name = seen.name.clone();
     let only_restarts = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
     let cure = secrets::lost(&seen).filter(|it| it.alternative.is_some());
@@ -37,11 +39,11 @@ pub(super) fn check(
         warnings,
     } = impact::objections(seen, change);
     let refusal = |cases: &[Case], advice: &str| {
-        let problems: Vec<&str> = cases.iter().map(|case| case.what.as_str()).collect();
-        let text = format!("cannot {action} ensemble {name}: {}", problems.join("; "));
-        let mut hints: Vec<String> = cases
+        let problems = Text::join(cases.iter().map(|case| &case.what), "; ");
+        let text = text!("cannot {action} ensemble {name}: {}", problems);
+        let mut hints: Vec<Text> = cases
             .iter()
-            .filter_map(|case| Some(format!("{advice}: {}", case.fix.as_ref()?)))
+            .filter_map(|case| Some(text!("{advice}: {}", case.fix.as_ref()?)))
             .collect();
         hints.dedup();
         hints
@@ -59,13 +61,13 @@ pub(super) fn check(
         }
         return Err(match route {
             Route::Update { .. } => {
-                error.hint(format!("or add {Force} to restart the servers regardless"))
+                error.hint(text!("or add {} to restart the servers regardless", Force))
             }
             _ => error,
         });
     }
     let describe = |case: Case| match case.fix {
-        Some(fix) => format!("{}: {fix}", case.what),
+        Some(fix) => text!("{}: {}", case.what, fix),
         None => case.what,
     };
     Ok([losses, outages, warnings]

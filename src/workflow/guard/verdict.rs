@@ -30,6 +30,8 @@ use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
 use crate::plan::guard::agreement::Disagreement;
 use crate::plan::guard::security::Obstacle;
+use crate::text::Text;
+use crate::text::text;
 
 /// The way by which a command leads to new settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,23 +71,24 @@ impl Verdict<'_> {
         let (text, hint) = match review.obstacle {
             None => return Ok(()),
             Some(Obstacle::NoDisks) => (
-                format!(
+                text!(
                     "ensemble {name} has no disks, so its servers cannot change to or from TLS mode only while it runs"
                 ),
-                format!(
+                text!(
                     "copy it instead: {}",
-                    self.context.in_namespace(&command!(
+                    command!(
                         "kubectl zk clone {} NEW --tls={}",
                         name,
                         security.tls.as_str()
-                    ))
+                    )
                 ),
             ),
             Some(Obstacle::OwnQuorumTls) => (
-                format!(
-                    "the servers of ensemble {name} use quorum TLS from {CONFIG}, and would refuse the plugin's certificates"
+                text!(
+                    "the servers of ensemble {name} use quorum TLS from {}, and would refuse the plugin's certificates",
+                    CONFIG
                 ),
-                format!(
+                text!(
                     "turn it off first, with one update for {} and another for {}",
                     CONFIG.set_entry("portUnification", true),
                     CONFIG.set_entry("sslQuorum", false)
@@ -110,15 +113,15 @@ impl Verdict<'_> {
             self.action
         );
         let hints = stages.iter().zip(1..).map(|(change, number)| {
-            let advice = change.advice(name, &self.context.cluster.namespace, false);
-            format!("stage {number} of {}: {advice}", stages.len())
+            let advice = change.advice(name, false);
+            text!("stage {number} of {}: {}", stages.len(), advice)
         });
         Err(hints
             .fold(Error::new(Kind::Refused, text), Error::hint)
             .hint(
                 "make your other changes, such as key stores or a JAAS file, with the first stage",
             )
-            .hint(format!(
+            .hint(text!(
                 "to accept an outage instead, {}",
                 self.way_to_insist()
             )))
@@ -157,18 +160,17 @@ impl Verdict<'_> {
         };
         let error = self.refusal(&format!("{cause}, {}", sizing::problems(all)));
         let error = error.hint(if is_pending {
-            format!(
+            text!(
                 "a server that restarts may get those settings, so correct them now: {}",
-                self.context
-                    .in_namespace(&flags.cure(&self.transition.wanted.name))
+                flags.cure(&self.transition.wanted.name)
             )
         } else {
             let is_about_clients =
                 |it: &Mismatch| matches!(it.setting, Setting::MaxClientCnxns | Setting::MaxCnxns);
             if all.iter().all(is_about_clients) {
-                format!("the clients need {flags}")
+                text!("the clients need {}", flags)
             } else {
-                format!("the data needs {flags}")
+                text!("the data needs {}", flags)
             }
         });
         Err(if deletes {
@@ -177,7 +179,7 @@ impl Verdict<'_> {
                  try again",
             )
         } else {
-            error.hint(format!("or {}", self.way_to_insist()))
+            error.hint(text!("or {}", self.way_to_insist()))
         })
     }
 
@@ -191,7 +193,7 @@ impl Verdict<'_> {
         }
         let cause = match &why.lacks {
             Some(denied) => format!("this right is missing: {}", denied.right),
-            None => why.to_string(),
+            None => self.context.ui.word(why),
         };
         let text = format!(
             "it is unknown whether the data still needs its {}: {cause}",
@@ -207,11 +209,11 @@ impl Verdict<'_> {
         Err(match self.route {
             Route::RetainedDisks | Route::Adoption => error.hint(self.way_to_insist()),
             Route::Update { .. } | Route::Pending => error
-                .hint(self.context.in_namespace(&command!(
+                .hint(command!(
                     "kubectl zk status {}",
                     self.transition.wanted.name
-                )))
-                .hint(format!(
+                ))
+                .hint(text!(
                     "if there are no TTL znodes, {}",
                     self.way_to_insist()
                 )),
@@ -249,13 +251,14 @@ impl Verdict<'_> {
                      would be cut off"
                 ))
                 .hint(again)
-                .hint(format!("or {}", self.way_to_insist())));
+                .hint(text!("or {}", self.way_to_insist())));
         }
         let mut error = self.refusal(&format!("{clients} would be cut off"));
         if is_denied {
-            error = error.hint(format!(
-                "every update writes the NetworkPolicy; to admit them, give {ALLOW_FROM} its \
-                 present values and their namespaces or addresses"
+            error = error.hint(text!(
+                "every update writes the NetworkPolicy; to admit them, give {} its \
+                 present values and their namespaces or addresses",
+                ALLOW_FROM
             ));
         }
         if review
@@ -263,39 +266,38 @@ impl Verdict<'_> {
             .iter()
             .all(|(it, _)| *it == Impact::CutOff(NEW_ISSUER))
         {
-            return Err(error.hint(format!(
+            return Err(error.hint(text!(
                 "add the new root CA to their trust stores, which the plugin cannot read, and \
-                 then add {Force}"
+                 then add {}",
+                Force
             )));
         }
         let flags = self.flags_for_all_clients();
         if !flags.is_empty() {
-            error = error.hint(format!(
+            error = error.hint(text!(
                 "first serve both kinds of clients: {}",
                 self.context
                     .look_up_advice(&self.transition.wanted.name, &flags)
                     .await
             ));
         }
-        Err(error.hint(format!("{again}, or add {Force} to cut them off")))
+        Err(error.hint(text!("{again}, or add {} to cut them off", Force)))
     }
 
-    pub(super) fn way_to_insist(&self) -> String {
+    pub(super) fn way_to_insist(&self) -> Text {
         let name = &self.transition.wanted.name;
         match self.route {
-            Route::Update { .. } => format!("add {Force}"),
-            Route::Pending => format!(
+            Route::Update { .. } => text!("add {}", Force),
+            Route::Pending => text!(
                 "finish the change regardless: {}",
-                self.context
-                    .in_namespace(&command!("kubectl zk update {} --force", name))
+                command!("kubectl zk update {} --force", name)
             ),
-            Route::RetainedDisks => format!(
+            Route::RetainedDisks => text!(
                 "start it as it was, and then change the setting with update: {}",
-                self.context
-                    .in_namespace(&command!("kubectl zk create {}", name))
+                command!("kubectl zk create {}", name)
             ),
             Route::Adoption => {
-                "adopt it with its present settings, and then change them with update".to_owned()
+                "adopt it with its present settings, and then change them with update".into()
             }
         }
     }

@@ -8,13 +8,14 @@ use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::formatting::count;
 use crate::ensemble::notation::Consent::Force;
-use crate::ensemble::notation::Notation;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health::running;
 use crate::plan::client_impact::OWN_POD;
 use crate::plan::guard::crowding;
 use crate::plan::members::scale::Goal;
+use crate::text::text;
+use crate::text::wording::Notation;
 
 pub(super) async fn check(
     context: &Context<'_>,
@@ -62,10 +63,12 @@ pub(super) async fn check(
         problems.join("; ")
     );
     let raise = seen.advice(&crowding::raised_limits(&crowds, roles.len()));
-    let force = Notation::is_declarative().then(|| format!("or add {Force}"));
+    let force =
+        (context.ui.wording().notation != Notation::Flags).then(|| text!("or add {}", Force));
     let error = Error::new(Kind::Refused, text)
-        .hint(format!(
-            "first raise the limit, at the present number of servers: {raise}"
+        .hint(text!(
+            "first raise the limit, at the present number of servers: {}",
+            raise
         ))
         .hint("or close some of those connections, and try again");
     Err(force.into_iter().fold(error, Error::hint))

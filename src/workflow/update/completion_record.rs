@@ -32,7 +32,7 @@ pub(super) async fn record_completion(
         .compare(desired, CompareMethod::DryRun { force });
     let compared = Box::pin(compared).await?;
     if compared.iter().any(|it| it.template.is_some()) {
-        return Err(external_edit_error(context, options));
+        return Err(external_edit_error(options));
     }
     if !seen.updating {
         return Ok(());
@@ -50,9 +50,7 @@ pub(super) async fn record_completion(
         .await
         .map_err(|error| last_fault.attach_to_timeout(error));
     ended.map_err(|error| match error.kind {
-        Kind::Deadline | Kind::Interrupted | Kind::Terminated => {
-            error.hint(continue_hint(context, options))
-        }
+        Kind::Deadline | Kind::Interrupted | Kind::Terminated => error.hint(continue_hint(options)),
         _ => error,
     })?;
     seen.updating = false;
@@ -69,28 +67,25 @@ async fn observe_unchanged(
         .cluster
         .observe(&options.name, ProbeOptions::default());
     let now = Box::pin(now).await?;
-    let now = now.ok_or_else(|| deleted_error(context, &options.name))?;
+    let now = now.ok_or_else(|| deleted_error(&options.name))?;
     if now.ensemble() == Some(desired) {
         Ok(now)
     } else {
-        Err(refused(context, options, &Refusal::Overtaken.to_string()))
+        Err(refused(options, &Refusal::Overtaken.to_string()))
     }
 }
 
-pub(super) fn external_edit_error(context: &Context<'_>, options: &UpdateOptions) -> Error {
+pub(super) fn external_edit_error(options: &UpdateOptions) -> Error {
     let error = refused(
-        context,
         options,
         "someone else changed its StatefulSets or its ConfigMap while this command was running",
     );
     let diff = command!("kubectl zk diff {}", options.name);
-    error
-        .hint(context.in_namespace(&diff))
-        .hint(continue_hint(context, options))
+    error.hint(diff).hint(continue_hint(options))
 }
 
-fn refused(context: &Context<'_>, options: &UpdateOptions, why: &str) -> Error {
+fn refused(options: &UpdateOptions, why: &str) -> Error {
     let text = format!("cannot update ensemble {}: {why}", options.name);
-    let status = context.in_namespace(&command!("kubectl zk status {}", options.name));
+    let status = command!("kubectl zk status {}", options.name);
     Error::new(Kind::Refused, text).hint(status)
 }

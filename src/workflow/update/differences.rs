@@ -22,6 +22,7 @@ use crate::observation::object_facts::qualified_name;
 use crate::plan::rolling::move_disks::OldDisks;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
+use crate::text::text;
 use crate::workflow::admission::restarted_pods::Templates;
 use crate::workflow::update::options::UpdateOptions;
 
@@ -48,10 +49,11 @@ pub(super) async fn changes(
             "{} must be recreated for this, and would lose what others set in it",
             set.object
         );
-        let diff = context
-            .in_namespace(&command!("kubectl zk diff {}", options.name).purpose("to see what"));
-        return Err(Error::new(Kind::Refused, text).hint(diff).hint(format!(
-            "add {ForceConflicts}; what shall stay belongs in {POD_TEMPLATE}"
+        let diff = command!("kubectl zk diff {}", options.name).purpose("to see what");
+        return Err(Error::new(Kind::Refused, text).hint(diff).hint(text!(
+            "add {}; what shall stay belongs in {}",
+            ForceConflicts,
+            POD_TEMPLATE
         )));
     }
     let (mut templates, mut same) = (BTreeSet::new(), BTreeSet::new());
@@ -120,13 +122,14 @@ fn resize_error(fault: Fault, size: &Quantity) -> Error {
     let error = Error::from(fault);
     if fixed {
         error
-            .hint(format!(
+            .hint(text!(
                 "the disks cannot grow to {size}: their StorageClass has no allowVolumeExpansion \
                  ({})",
                 command!("kubectl get storageclass").in_cluster()
             ))
-            .hint(format!(
-                "add {ReplaceDisks} to move the servers to larger disks, one at a time"
+            .hint(text!(
+                "add {} to move the servers to larger disks, one at a time",
+                ReplaceDisks
             ))
     } else {
         error

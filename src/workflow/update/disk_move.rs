@@ -20,7 +20,6 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::settings::servers::REPLICAS;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
@@ -36,6 +35,9 @@ use crate::rights::requirement::DISKS;
 use crate::rights::requirement::Need;
 use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::required;
+use crate::text::Text;
+use crate::text::text;
+use crate::text::wording::Notation;
 use crate::workflow::permissions::require_permissions;
 use crate::workflow::temporary_pod::remove_disk_trial;
 use crate::workflow::update::disk_trial;
@@ -57,11 +59,10 @@ pub(crate) const DISK_MOVE_NEEDS: &[Need] = &[
 ];
 
 /// The verbs whose Role grants those rights. That of `update` alone cannot delete a disk.
-fn role() -> &'static str {
-    if Notation::is_declarative() {
-        "apply"
-    } else {
-        "update replace restore"
+fn role(context: &Context<'_>) -> &'static str {
+    match context.ui.wording().notation {
+        Notation::Flags => "update replace restore",
+        Notation::File | Notation::Chart => "apply",
     }
 }
 
@@ -90,11 +91,11 @@ pub(super) async fn with_named_class(
             size,
         } = &mut named.storage
     {
-        require_permissions(context, desired, &[DISK_MOVE_NEEDS], role()).await?;
+        require_permissions(context, desired, &[DISK_MOVE_NEEDS], role(context)).await?;
         let default = context.cluster.default_storage_class(desired).await?;
         let default = default.ok_or_else(|| {
             refusal(&desired.name, "the cluster has no default StorageClass")
-                .hint(format!("name a class with {STORAGE_CLASS}"))
+                .hint(text!("name a class with {}", STORAGE_CLASS))
         })?;
         // An interrupted rollback has already named the default class in the intent.
         let is_going_back = seen
@@ -111,10 +112,7 @@ pub(super) async fn with_named_class(
                 name,
                 size
             );
-            let hint = format!(
-                "name the class to go back to: {}",
-                context.in_namespace(&back)
-            );
+            let hint = text!("name the class to go back to: {}", back);
             return Err(refusal(name, &why).hint(hint));
         }
         *class = Some(default);
@@ -138,7 +136,7 @@ impl<'a> DiskMove<'a> {
         };
         let is_old = |voter| old.iter().any(|(id, _)| *id == voter);
         if desired.replicas.get() < 3 && desired.replicas.ids().any(is_old) {
-            return Err(too_few_voters(context, desired));
+            return Err(too_few_voters(desired));
         }
         Ok(Self {
             context,
@@ -169,7 +167,7 @@ impl<'a> DiskMove<'a> {
         if self.old.is_empty() {
             return Ok(None);
         }
-        require_permissions(context, desired, &[DISK_MOVE_NEEDS], role()).await?;
+        require_permissions(context, desired, &[DISK_MOVE_NEEDS], role(context)).await?;
         self.check_shrink(seen)?;
         self.check_fit(seen).await?;
         self.warn_of_retained_disks(seen);
@@ -210,7 +208,13 @@ impl<'a> DiskMove<'a> {
         if self.old.is_empty() {
             return Ok(());
         }
-        require_permissions(self.context, self.desired, &[DISK_MOVE_NEEDS], role()).await?;
+        require_permissions(
+            self.context,
+            self.desired,
+            &[DISK_MOVE_NEEDS],
+            role(self.context),
+        )
+        .await?;
         self.check_shrink(seen)?;
         self.check_fit(seen).await?;
         if self.context.cluster.is_trial_gone(&seen.name).await? {
@@ -241,10 +245,10 @@ impl<'a> DiskMove<'a> {
             .options
             .command()
             .flag("--storage", self.smaller_size());
-        self.context.ui.warning(&format!(
+        self.context.ui.warning(&text!(
             "retained disks are not replaced; after a scale brings back {}: {}",
             servers(retained.into_iter()),
-            self.context.in_namespace(&command)
+            command
         ));
     }
 
@@ -303,9 +307,10 @@ impl<'a> DiskMove<'a> {
         } = *self;
         if !options.replace_disks {
             if seen.is_moving_disks() {
-                let command = context.in_namespace(&seen.continue_update_command());
-                context.ui.warning(&format!(
-                    "the move to new disks is not finished; to continue: {command}"
+                let command = seen.continue_update_command();
+                context.ui.warning(&text!(
+                    "the move to new disks is not finished; to continue: {}",
+                    command
                 ));
             }
             return Ok(!seen.is_moving_disks());
@@ -317,7 +322,7 @@ impl<'a> DiskMove<'a> {
                     "{} was created with another class or size while this command was running",
                     claim.object
                 );
-                Err(refusal(&options.name, &why).hint(continue_hint(context, options)))
+                Err(refusal(&options.name, &why).hint(continue_hint(options)))
             }
         }
     }
@@ -356,8 +361,8 @@ impl<'a> DiskMove<'a> {
                     "a disk of {largest} would shrink to {size}, the size in the ensemble's settings"
                 );
                 Err(refusal(&self.options.name, &why)
-                    .hint(format!("to keep its size, add {}", STORAGE.set(largest)))
-                    .hint(format!("to shrink it, add {}", STORAGE.set(size))))
+                    .hint(text!("to keep its size, add {}", STORAGE.set(largest)))
+                    .hint(text!("to shrink it, add {}", STORAGE.set(size))))
             }
             _ => Ok(()),
         }
@@ -401,7 +406,7 @@ impl<'a> DiskMove<'a> {
                 } else {
                     ""
                 };
-                Err(refusal(name, &why).hint(format!(
+                Err(refusal(name, &why).hint(text!(
                     "to leave room for growth{instead}: {}",
                     STORAGE.set(roomy)
                 )))
@@ -410,7 +415,7 @@ impl<'a> DiskMove<'a> {
             None if self.smaller_size().is_some()
                 && !(seen.is_moving_disks() && seen.ensemble() == Some(desired)) =>
             {
-                let status = context.in_namespace(&command!("kubectl zk status {}", name));
+                let status = command!("kubectl zk status {}", name);
                 Err(refusal(name, "no server reports the size of the data").hint(status))
             }
             _ => Ok(()),
@@ -444,23 +449,20 @@ impl<'a> DiskMove<'a> {
     }
 }
 
-fn too_few_voters(context: &Context<'_>, desired: &Ensemble) -> Error {
+fn too_few_voters(desired: &Ensemble) -> Error {
     let Ensemble { name, replicas, .. } = desired;
-    let scale_down = if Notation::is_declarative() {
-        REPLICAS
-            .set(replicas)
-            .advice(name, &context.cluster.namespace, true)
-    } else {
-        context.in_namespace(&scale_command(name, replicas, 0).args(["--delete-data"]))
-    };
+    let scale_down = Text::flags_or_file(
+        scale_command(name, replicas, 0).args(["--delete-data"]),
+        REPLICAS.set(replicas).advice(name, true),
+    );
     refusal(
         name,
         "with fewer than three voters, no majority has the data while one disk is replaced",
     )
-    .hint(format!(
+    .hint(text!(
         "add servers for the duration: {}",
-        context.in_namespace(&REPLICAS.set(3).cure(name))
+        REPLICAS.set(3).cure(name)
     ))
     .hint("then run the same command again")
-    .hint(format!("afterwards, remove them: {scale_down}"))
+    .hint(text!("afterwards, remove them: {}", scale_down))
 }

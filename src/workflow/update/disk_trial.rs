@@ -28,6 +28,7 @@ use crate::plan::quota_room::Usage;
 use crate::plan::quota_room::claim_usage;
 use crate::plan::quota_room::limits;
 use crate::poll;
+use crate::text::text;
 use crate::ui::Progress;
 use crate::workflow::temporary_pod::TemporaryPod;
 
@@ -69,7 +70,7 @@ pub(super) async fn prepare(
         Admission::NameTaken(_) => claim.clone(),
         admission => *admission
             .into_result()
-            .map_err(|fault| rejection(context, name, fault))?,
+            .map_err(|fault| rejection(name, fault))?,
     };
     if let Some(it) = storage_differences(&admitted, &desired.storage).first() {
         let why = format!("admission sets {} of a new claim to {}", it.field, it.have);
@@ -86,8 +87,7 @@ pub(super) async fn prepare(
         .flatten()
         .find_map(|it| it.shortfall(old, &usage))
     {
-        return Err(refusal(name, &why)
-            .hint(context.in_namespace(&command!("kubectl describe resourcequota"))));
+        return Err(refusal(name, &why).hint(command!("kubectl describe resourcequota")));
     }
     let class = class_of(&admitted).unwrap_or_default();
     let provisioning = cluster.provisioning(class).await;
@@ -102,7 +102,7 @@ pub(super) async fn prepare(
         small
     } else {
         let admitted = cluster.admit(Some(pod.clone())).await;
-        admitted.map_err(|fault| rejection(context, name, fault))?;
+        admitted.map_err(|fault| rejection(name, fault))?;
         pod
     };
     Ok(Some(Trial {
@@ -197,7 +197,7 @@ async fn wait_for_write(
     });
     written.await.map_err(|error: Error| match error.kind {
         Kind::Deadline => {
-            let message = format!(
+            let message = text!(
                 "no disk was replaced, because the trial of a new one did not finish in time: {}",
                 last.borrow()
             );
@@ -205,7 +205,7 @@ async fn wait_for_write(
                 "kubectl get events --field-selector involvedObject.name={}",
                 name.disk_trial()
             );
-            Error { message, ..error }.hint(context.in_namespace(&events))
+            Error { message, ..error }.hint(events)
         }
         Kind::Interrupted | Kind::Terminated => error.hint(format!("nothing is lost: {RUN_AGAIN}")),
         _ => error,
@@ -228,12 +228,12 @@ pub(super) fn refusal(name: &EnsembleName, why: &str) -> Error {
     )
 }
 
-fn rejection(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Error {
+fn rejection(name: &EnsembleName, fault: Fault) -> Error {
     if !fault.is_quota_exceeded() {
         return fault.into();
     }
     let why = format!("the trial of a new disk needs room for one more claim and pod: {fault}");
-    refusal(name, &why).hint(context.in_namespace(&command!("kubectl describe resourcequota")))
+    refusal(name, &why).hint(command!("kubectl describe resourcequota"))
 }
 
 /// Turns a missing right into a warning. `question` completes "whether QUESTION is unknown".

@@ -8,14 +8,15 @@ use crate::ensemble::intent::tls_stage::ClientTls;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::health::running;
+use crate::text::text;
 
 /// Going back does not wait for the servers that were down.
 pub(super) fn warn_of_down_servers(context: &Context<'_>, result: &DriveResult) {
     let DriveResult { seen, steps } = result;
     let down = seen.members.values().filter(|it| it.answer().is_none());
     for member in down.filter(|_| !steps.is_empty()) {
-        let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
-        let text = format!("server {} is still down; to see why: {status}", member.id);
+        let status = command!("kubectl zk status {}", seen.name);
+        let text = text!("server {} is still down; to see why: {}", member.id, status);
         context.ui.warning(&text);
     }
 }
@@ -24,7 +25,7 @@ pub(super) fn warn_of_down_servers(context: &Context<'_>, result: &DriveResult) 
 pub(crate) fn advise(context: &Context<'_>, before: &Observed, desired: &Ensemble) {
     let (name, wanted) = (&desired.name, &desired.security);
     let servers = running::servers(before);
-    let hint = |command: Suggestion| context.ui.hint_at_end(context.in_namespace(&command));
+    let hint = |command: Suggestion| context.ui.hint_at_end(command);
     if before
         .ensemble()
         .is_some_and(|it| it.admitted_clients() != desired.admitted_clients())

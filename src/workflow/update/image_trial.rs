@@ -16,6 +16,7 @@ use crate::error::Setback;
 use crate::manifest::trials::image_pod;
 use crate::observation::temporary_pod::Stage;
 use crate::plan::rolling::image_trial;
+use crate::text::text;
 use crate::workflow::temporary_pod::TemporaryPod;
 use crate::workflow::update::options::UpdateOptions;
 
@@ -61,15 +62,17 @@ pub(super) async fn run(
                     error = error.caused_by(Setback::MissingDependency);
                 }
             }
-            return Err(error.hint(format!(
-                "no server was stopped; correct {IMAGE}, the pull policy or the pull Secrets, or \
-                 skip this trial with {Force}"
+            return Err(error.hint(text!(
+                "no server was stopped; correct {}, the pull policy or the pull Secrets, or \
+                 skip this trial with {}",
+                IMAGE,
+                Force
             )));
         }
         Err(error) => match (error.kind, &error.lacks) {
             (Kind::Interrupted | Kind::Terminated, _) => return Err(error),
             (_, Some(denied)) => format!("this right is missing: {}", denied.right),
-            _ => error.to_string(),
+            _ => context.ui.word(&error),
         },
     };
     context.ui.warning(&format!(

@@ -6,11 +6,13 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::store;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::ToText as _;
+use crate::text::text;
+use crate::text::wording::Notation;
 
 pub(super) async fn check(
     context: &Context<'_>,
@@ -29,7 +31,7 @@ pub(super) async fn check(
     };
     if let Some(history) = seen.apply_history()
         && history.chart_format.unwrap_or(1) < format
-        && Notation::current() != Notation::Chart
+        && context.ui.wording().notation != Notation::Chart
         && let Some(file) = cluster.get::<ConfigMap>(&name.apply_job()).await?
     {
         let mut annotations = file.metadata.annotations.unwrap_or_default();
@@ -38,7 +40,7 @@ pub(super) async fn check(
             .unwrap_or("RELEASE".to_owned());
         let upgrade = command!("helm upgrade {} CHART --reset-then-reuse-values", release);
         let why = "its chart runs an earlier plugin, which cannot read the new settings";
-        return Err(refusal(why).hint(format!(
+        return Err(refusal(why).hint(text!(
             "first upgrade to the chart and the image of this version: {}",
             upgrade.for_helm(&cluster.namespace)
         )));
@@ -51,10 +53,10 @@ pub(super) async fn check(
         return Ok(());
     };
     let hint = match access.command(name) {
-        Some(command) => context.in_namespace(
-            &command.purpose("first give them an image of this version, with another tag"),
-        ),
-        None => "first run `backup --schedule` again, with an image of this version".to_owned(),
+        Some(command) => command
+            .purpose("first give them an image of this version, with another tag")
+            .to_text(),
+        None => "first run `backup --schedule` again, with an image of this version".into(),
     };
     Err(refusal(&access.problem().unwrap_or_default()).hint(hint))
 }

@@ -1,6 +1,5 @@
 //! The options of an update other than its desired state, and the wording that depends on them.
 
-use crate::engine::Context;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::EnsembleName;
@@ -8,6 +7,8 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::plan::unattended::WaitLimits;
+use crate::text::Text;
+use crate::text::text;
 use crate::workflow::admission::restarted_pods::MissingRights;
 use crate::workflow::guard::verdict::Route;
 
@@ -73,21 +74,21 @@ impl UpdateOptions {
 }
 
 /// Returns the hint for resuming. Running `--undo` again would revert the undo.
-pub(super) fn resume_hint(context: &Context<'_>, options: &UpdateOptions) -> String {
+pub(super) fn resume_hint(options: &UpdateOptions) -> Text {
     if options.undo {
-        continue_hint(context, options)
+        continue_hint(options)
     } else {
-        RUN_AGAIN.to_owned()
+        RUN_AGAIN.into()
     }
 }
 
-pub(super) fn continue_hint(context: &Context<'_>, options: &UpdateOptions) -> String {
-    format!("to continue: {}", resume_command(context, options))
+pub(super) fn continue_hint(options: &UpdateOptions) -> Text {
+    text!("to continue: {}", resume_command(options))
 }
 
 /// The command that continues any update.
-pub(super) fn resume_command(context: &Context<'_>, options: &UpdateOptions) -> String {
-    context.in_namespace(&options.command())
+pub(super) fn resume_command(options: &UpdateOptions) -> Text {
+    options.command().into()
 }
 
 /// Completes "ensemble/zk WHAT".

@@ -19,7 +19,6 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeGoal;
-use crate::ensemble::notation::Notation;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::error::Setback;
@@ -40,6 +39,8 @@ use crate::plan::unattended::WaitLimits;
 use crate::plan::unattended::has_recovered;
 use crate::plan::unattended::limit_wait;
 use crate::plan::unattended::ownership::is_own;
+use crate::text::Text;
+use crate::text::text;
 use crate::workflow::admission::restarted_pods;
 use crate::workflow::admission::restarted_pods::PodChange;
 use crate::workflow::admission::restarted_pods::Templates;
@@ -117,7 +118,7 @@ impl<'a> Update<'a> {
         let Self {
             context, options, ..
         } = *self;
-        let attempt = attempt(context, options, has_way_back);
+        let attempt = attempt(options, has_way_back);
         let next = move |seen: &Observed, run: &Run| {
             let planned = self.planned.borrow();
             next(&planned, &self.old_disks, &options.limits, seen, run)
@@ -211,7 +212,7 @@ impl<'a> Update<'a> {
                 next_pass(&result.seen, desired),
             ));
             if have.as_ref() == Some(&pass) {
-                return Err(completion_record::external_edit_error(context, options));
+                return Err(completion_record::external_edit_error(options));
             }
             // Clients may have connected since the first check.
             let transition = preflight::transition(options, &result.seen, &pass);
@@ -246,7 +247,7 @@ impl<'a> Update<'a> {
             simulate::complete(&mut seen, &plan.steps[performed..]);
             performed = plan.steps.len();
             if std::mem::replace(&mut pass, next_pass(&seen, desired)) == pass {
-                return Err(completion_record::external_edit_error(context, options));
+                return Err(completion_record::external_edit_error(options));
             }
             let objects = manifest::build(&pass);
             let before = manifest::build(seen.ensemble().unwrap_or(desired));
@@ -272,13 +273,9 @@ impl<'a> Update<'a> {
                     plan.waits = later.waits;
                 }
                 Err(refusal) => {
-                    return Err(refusal_error(
-                        context,
-                        &seen,
-                        &refusal,
-                        &attempt(context, options, false),
-                    )
-                    .await);
+                    return Err(
+                        refusal_error(context, &seen, &refusal, &attempt(options, false)).await,
+                    );
                 }
             }
         }
@@ -409,24 +406,22 @@ fn next(
     limit_wait(next, &seen, run, limits)
 }
 
-fn attempt(context: &Context<'_>, options: &UpdateOptions, has_way_back: bool) -> Attempt<'static> {
+fn attempt(options: &UpdateOptions, has_way_back: bool) -> Attempt<'static> {
     let stuck_hint =
         if options.held.is_some() || !options.undo && (options.goes_back || !has_way_back) {
-            format!("once the cause is fixed, {}", resume_hint(context, options))
+            text!("once the cause is fixed, {}", resume_hint(options))
         } else if options.undo {
-            format!(
-                "once the cause is fixed: {}",
-                resume_command(context, options)
-            )
-        } else if Notation::is_declarative() {
-            "correct or revert the file, and apply it again".to_owned()
+            text!("once the cause is fixed: {}", resume_command(options))
         } else {
-            context.in_namespace(&options.command().args(["--undo"]).purpose(GO_BACK))
+            Text::flags_or_file(
+                options.command().args(["--undo"]).purpose(GO_BACK),
+                "correct or revert the file, and apply it again",
+            )
         };
     Attempt {
         action: "update",
         stuck_hint,
-        resume_hint: resume_hint(context, options),
+        resume_hint: resume_hint(options),
     }
 }
 

@@ -9,6 +9,7 @@ use crate::plan::client_impact::Impact;
 use crate::plan::guard::Transition;
 use crate::plan::guard::data::update_drops_foreign_source;
 use crate::plan::tls_migration::next_pass;
+use crate::text::text;
 use crate::ui::PromptError;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::guard::Guard;
@@ -43,7 +44,7 @@ pub(super) async fn check(
     // No flag of an undo names what it removes. An unfinished update has not protected anything yet.
     let exposure = review.exposure.filter(|_| options.undo && !seen.updating);
     if let Some(exposure) = &exposure {
-        ui.warning(&format!(
+        ui.warning(&text!(
             "going back removes the protection of {}",
             exposure.flags
         ));

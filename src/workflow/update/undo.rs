@@ -87,11 +87,9 @@ fn with_needed_ttl_keys(
     }
     if !rest.is_empty() {
         context.ui.hint(
-            &context.in_namespace(
-                &rest
-                    .command(&previous.name)
-                    .purpose("to roll that back too, once the ensemble serves"),
-            ),
+            &rest
+                .command(&previous.name)
+                .purpose("to roll that back too, once the ensemble serves"),
         );
     }
     previous
@@ -138,7 +136,7 @@ pub(crate) async fn on_present_disks(
             "the last update of ensemble {name} is a move to new disks, and going back replaces them again"
         );
         let undo = command!("kubectl zk update {} --undo --replace-disks", name);
-        return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&undo)));
+        return Err(Error::new(Kind::Refused, text).hint(undo));
     }
     context
         .ui

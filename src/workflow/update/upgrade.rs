@@ -9,6 +9,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::settings::access::ALLOW_FROM;
 use crate::error::Error;
 use crate::plan::client_impact::OWN_POD;
+use crate::text::text;
 use crate::workflow::credentials::user_paths;
 
 /// Closes the ACLs. It precedes the new settings, which record that the upgrade has begun.
@@ -52,7 +53,7 @@ pub(super) async fn suggest_policy(context: &Context<'_>, seen: &Observed) {
             unknown.join(", ")
         ));
     }
-    context.ui.hint(&format!(
+    context.ui.hint(&text!(
         "every client is still admitted; to admit only the namespaces of the \
          connected ones, after adding any others: {}",
         seen.advice(&ALLOW_FROM.set_list(namespaces))

@@ -121,12 +121,9 @@ impl UserAudit {
             context.ui.warning(&text);
         }
         for (user, path) in self.stale {
-            context.ui.hint(&stale_hashes::repair_hint(
-                context,
-                &client.seen.name,
-                &user,
-                &path,
-            ));
+            context
+                .ui
+                .hint(&stale_hashes::repair_hint(&client.seen.name, &user, &path));
         }
     }
 }

@@ -16,6 +16,7 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::Text;
 use crate::znode::flags::SessionFlags;
 use crate::znode::workflow::errors;
 use crate::znode::workflow::errors::Action;
@@ -270,8 +271,8 @@ impl<'a> ZnodeClient<'a> {
         self.context.confirm(&question, "changed")
     }
 
-    pub(crate) fn command(&self, verb: &str, path: &ZnodePath) -> String {
-        errors::command(self.context, &self.seen.name, self.flags, verb, path)
+    pub(crate) fn command(&self, verb: &str, path: &ZnodePath) -> Text {
+        errors::command(&self.seen.name, self.flags, verb, path)
     }
 
     pub(crate) async fn error(

@@ -7,6 +7,7 @@ use crate::ensemble::security::SUPERUSER;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 use crate::znode::workflow::client::ZnodeClient;
 use crate::znode::workflow::errors::Action;
 use crate::znode::workflow::guards;
@@ -64,6 +65,6 @@ pub(super) async fn warn_unless_permitted(
         client
             .context
             .ui
-            .warning(&format!("the change may fail: {error}"));
+            .warning(&text!("the change may fail: {}", error));
     }
 }

@@ -8,11 +8,12 @@ use std::path::PathBuf;
 use tempfile::TempPath;
 use tokio::process::Command;
 
-use crate::ensemble::shell::quote;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument;
+use crate::text::shell::quote;
+use crate::text::text;
 use crate::znode::workflow::client::ZnodeClient;
 use crate::znode::workflow::errors::Action;
 use crate::znode::workflow::guards;
@@ -37,7 +38,7 @@ pub(crate) async fn run(
                 path.as_str()
             ),
         );
-        return Err(error.hint(format!(
+        return Err(error.hint(text!(
             "to save it for another tool: {} > data.bin",
             client.command("get", path)
         )));
@@ -58,7 +59,7 @@ pub(crate) async fn run(
             Kind::Refused,
             "the saved file is empty, so nothing was written",
         )
-        .hint(format!(
+        .hint(text!(
             "to store empty data: {} {}",
             client.command("set", path),
             quote("")
@@ -77,7 +78,7 @@ pub(crate) async fn run(
     match written.await {
         Ok(stat) => Ok(Some(stat)),
         Err(error) => Err(match keep(file, edited.len()) {
-            Ok(kept) => error.hint(format!(
+            Ok(kept) => error.hint(text!(
                 "your changes are kept in a file; to store them regardless: {} -f {}",
                 client.command("set", path),
                 quote(&kept.to_string_lossy())

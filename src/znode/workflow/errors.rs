@@ -6,12 +6,14 @@ use crate::engine::Context;
 use crate::engine::client_session::describe_session_error;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::settings::servers::CONFIG;
-use crate::ensemble::shell::quote;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::Text;
+use crate::text::shell::quote;
+use crate::text::text;
 use crate::ui::terminal::escape;
 use crate::znode::flags::SessionFlags;
 use crate::zookeeper::acl_text;
@@ -73,12 +75,11 @@ impl Action {
 
 /// Builds a `znode` command for a hint, with the login of the current one.
 pub(crate) fn command(
-    context: &Context<'_>,
     name: &EnsembleName,
     flags: &SessionFlags,
     verb: &str,
     path: &ZnodePath,
-) -> String {
+) -> Text {
     let scheme = flags.auth_scheme.and_then(|it| it.to_possible_value());
     let command = Suggestion::znode(verb)
         .args([name.as_str(), path.as_str()])
@@ -92,7 +93,7 @@ pub(crate) fn command(
             "--auth-scheme",
             scheme.iter().map(clap::builder::PossibleValue::get_name),
         );
-    context.in_namespace(&command)
+    command.into()
 }
 
 pub(crate) async fn request_error(
@@ -104,18 +105,16 @@ pub(crate) async fn request_error(
     why: SessionError,
 ) -> Error {
     let parent = path.parent().unwrap_or_default();
-    let command = |verb: &str, path: &ZnodePath| command(context, name, flags, verb, path);
+    let command = |verb: &str, path: &ZnodePath| command(name, flags, verb, path);
     let failure = format!("cannot {} znode {:?}", action.verb(), path.as_str());
     let SessionError::Server(code) = why else {
         let error = Error::new(Kind::Cluster, failure).caused_by(describe_session_error(why));
         return match action {
             Action::Read | Action::Watch => error.hint(
-                context.in_namespace(
-                    &command!("kubectl zk status {}", name)
-                        .purpose("the request was not repeated; check the servers first"),
-                ),
+                command!("kubectl zk status {}", name)
+                    .purpose("the request was not repeated; check the servers first"),
             ),
-            _ => error.hint(format!(
+            _ => error.hint(text!(
                 "the change may have been applied; to check: {}",
                 command("ls -o wide", &parent)
             )),
@@ -136,17 +135,15 @@ pub(crate) async fn request_error(
             )
             .hint(command("ls", &parent))
             .hint(
-                context.in_namespace(
-                    &command!("kubectl zk znode history {} {}", name, path)
-                        .purpose("to see whether it was deleted, and undo that"),
-                ),
+                command!("kubectl zk znode history {} {}", name, path)
+                    .purpose("to see whether it was deleted, and undo that"),
             );
         }
-        (Code::NodeExists, _) => Some(format!("to change its data: {}", command("edit", path))),
-        (Code::BadVersion, _) => Some(format!("to see its version: {}", command("stat", path))),
-        (Code::NotEmpty, _) => Some("add -r to delete its descendants too".to_owned()),
+        (Code::NodeExists, _) => Some(text!("to change its data: {}", command("edit", path))),
+        (Code::BadVersion, _) => Some(text!("to see its version: {}", command("stat", path))),
+        (Code::NotEmpty, _) => Some("add -r to delete its descendants too".into()),
         (Code::QuotaExceeded, _) => Some(command("quota get", path)),
-        (Code::InvalidAcl, _) => Some(INVALID_ACL_HINT.to_owned()),
+        (Code::InvalidAcl, _) => Some(INVALID_ACL_HINT.into()),
         (Code::Unimplemented, Action::Watch) => {
             let why = "the server has no persistent watches, which need ZooKeeper 3.6";
             return Error::new(Kind::Cluster, format!("{failure}: {why}"));
@@ -156,7 +153,7 @@ pub(crate) async fn request_error(
             let update = context
                 .look_up_advice(name, &CONFIG.set_entry("extendedTypesEnabled", true))
                 .await;
-            let hint = format!("to enable TTLs, with a rolling restart: {update}");
+            let hint = text!("to enable TTLs, with a rolling restart: {}", update);
             return Error::new(Kind::Cluster, text).hint(hint);
         }
         _ => None,

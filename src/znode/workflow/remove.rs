@@ -17,6 +17,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument;
 use crate::poll::cancellation::interruptible;
+use crate::text::text;
 use crate::ui::Progress;
 use crate::ui::format::units;
 use crate::ui::terminal::escape;
@@ -81,7 +82,7 @@ pub(crate) async fn run(
     guards::refuse_reserved(path)?;
     if path.is_root() {
         return Err(
-            Error::new(Kind::Refused, "the root znode cannot be deleted").hint(format!(
+            Error::new(Kind::Refused, "the root znode cannot be deleted").hint(text!(
                 "delete its children one by one; to list them: {}",
                 client.command("ls", path)
             )),
@@ -229,7 +230,7 @@ async fn take_inventory(
         ));
     }
     if (guards::SHOWN_PATHS as u64) < found.ephemerals {
-        ui.warning(&format!(
+        ui.warning(&text!(
             "{} znodes are ephemeral; to list them all: {}",
             found.ephemerals,
             client.command("find --ephemeral -o wide", &args.path)
@@ -308,7 +309,7 @@ impl Deletion<'_> {
             Kind::Cluster,
             format!("a client keeps creating znodes below {:?}", path.as_str()),
         )
-        .hint(format!(
+        .hint(text!(
             "stop it first; to see what it creates: {}",
             client.command("watch -r", path)
         )))

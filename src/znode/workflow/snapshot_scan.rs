@@ -13,6 +13,7 @@ use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 use crate::ui::Progress;
 use crate::znode::flags::TreeSource;
 use crate::znode::workflow::client::ZnodeClient;
@@ -85,11 +86,11 @@ pub(crate) async fn take(
         Err(error) if source == TreeSource::Auto => {
             context
                 .ui
-                .status(&format!("{error}; walking the subtree instead"));
+                .status(&text!("{}; walking the subtree instead", error));
             Ok(None)
         }
         Err(error) => Err(Error {
-            hints: vec!["use --source walk".to_owned()],
+            hints: vec!["use --source walk".into()],
             ..error
         }),
     }

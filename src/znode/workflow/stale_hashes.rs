@@ -6,6 +6,8 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::security::SUPERUSER;
 use crate::ensemble::suggestion::command;
 use crate::ensemble::znode_path::ZnodePath;
+use crate::text::Text;
+use crate::text::text;
 use crate::znode::flags::SessionFlags;
 use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::user_acls::KnownUsers;
@@ -45,28 +47,22 @@ pub(crate) fn describe(path: &ZnodePath, user: &str, mismatch: Mismatch) -> Stri
 }
 
 /// Says how to move a user's entries in a subtree to its current password.
-pub(crate) fn repair_hint(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    user: &str,
-    path: &ZnodePath,
-) -> String {
+pub(crate) fn repair_hint(name: &EnsembleName, user: &str, path: &ZnodePath) -> Text {
     // `user create --path` accepts none of these.
     if user == SUPERUSER || path.is_root() || path.is_reserved() {
-        return format!(
-            "to admit the current password instead, set the ACL or the quota of {:?} again with --superuser",
-            path.as_str()
+        let path = path.as_str();
+        return text!(
+            "to admit the current password instead, set the ACL or the quota of {path:?} again with --superuser"
         );
     }
-    context.in_namespace(
-        &command!(
-            "kubectl zk user create {} {} --path {}",
-            name,
-            user,
-            path.as_str()
-        )
-        .purpose("to admit the current password instead"),
+    command!(
+        "kubectl zk user create {} {} --path {}",
+        name,
+        user,
+        path.as_str()
     )
+    .purpose("to admit the current password instead")
+    .into()
 }
 
 /// Returns the hints for a `NoAuth` error whose ACL lacks the current password of the session's user, or of any user for an anonymous session.
@@ -76,7 +72,7 @@ pub(crate) async fn explain_refusal(
     flags: &SessionFlags,
     path: &ZnodePath,
     acl: &[Acl],
-) -> Option<[String; 2]> {
+) -> Option<[Text; 2]> {
     acl.iter().find(|it| it.scheme == "digest")?;
     let (users, _) = read_users(context, name).await;
     let is_locked_out = |user: &str| {
@@ -92,10 +88,10 @@ pub(crate) async fn explain_refusal(
             is_locked_out(user) && flags.login.as_deref().is_none_or(|it| it == *user)
         })?;
     Some([
-        format!(
+        text!(
             "{}, for example from a restored backup",
             describe(path, user, mismatch)
         ),
-        repair_hint(context, name, user, path),
+        repair_hint(name, user, path),
     ])
 }

@@ -13,6 +13,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::source::Source;
 use crate::ensemble::security::CLIENT;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
+use crate::text::text;
 
 const NO_DISKS: &str = "the old servers have no disks, so a backup is the only way back";
 
@@ -21,25 +23,29 @@ const KEEP_ANNOTATIONS: &str = "helm.sh/resource-policy=keep argocd.argoproj.io/
 
 /// Returns what the user must know beforehand. It has no command that deletes anything, because
 /// the source still serves.
-pub(crate) fn preview(around: &Surroundings, ensemble: &Ensemble, server: &Value) -> Vec<String> {
+pub(crate) fn preview(around: &Surroundings, ensemble: &Ensemble, server: &Value) -> Vec<Text> {
     let used = dependencies(around, ensemble, server);
     let mut lines = vec![
         "remove nothing of the source until the adoption is complete and prints the commands"
-            .to_owned(),
+            .into(),
     ];
     lines.extend(gitops_step(around));
     lines.extend(solr_steps(around));
     if around.source.owner.is_none() {
-        lines.extend(endangered(around, ensemble, &used).iter().map(keep));
+        lines.extend(
+            endangered(around, ensemble, &used)
+                .iter()
+                .map(|it| keep(it).into()),
+        );
         lines.extend(around.application().map(|it| {
-            format!(
+            text!(
                 "keep the Helm release, which also has {it}; its upgrades must then disable \
                  ZooKeeper, so render such an upgrade before you adopt"
             )
         }));
         lines.extend(parent_chart_step(around));
     }
-    lines.extend(around.source.claims.is_empty().then(|| NO_DISKS.to_owned()));
+    lines.extend(around.source.claims.is_empty().then(|| NO_DISKS.into()));
     lines
 }
 
@@ -48,16 +54,12 @@ fn keep((object, user): (&ObjectName, &String)) -> String {
 }
 
 /// Returns the steps. A command ends its line. `server` is the StatefulSet of a new server.
-pub(crate) fn next_steps(
-    around: &Surroundings,
-    ensemble: &Ensemble,
-    server: &Value,
-) -> Vec<String> {
+pub(crate) fn next_steps(around: &Surroundings, ensemble: &Ensemble, server: &Value) -> Vec<Text> {
     let used = dependencies(around, ensemble, server);
     let endangered = endangered(around, ensemble, &used);
     let mut steps = Vec::new();
     if let Some(owner) = &around.source.owner {
-        steps.push(format!(
+        steps.push(text!(
             "make sure that {owner} is deleted, and that nothing creates it again: remove it from \
              its chart or manifests, but keep a release that has anything else"
         ));
@@ -69,9 +71,9 @@ pub(crate) fn next_steps(
                 let annotate = command!("kubectl annotate {}", it.0)
                     .args(KEEP_ANNOTATIONS.split(' '))
                     .args(["--overwrite"]);
-                format!("{}: {}", keep(it), around.command(&annotate))
+                text!("{}: {}", keep(it), annotate)
             } else {
-                keep(it)
+                keep(it).into()
             }
         }));
         steps.extend(gitops_step(around));
@@ -81,7 +83,7 @@ pub(crate) fn next_steps(
                 "remove the old Services and workloads from your manifests without deleting them: \
                  applying or deleting those Services cuts off their clients, and so does \
                  uninstalling a Helm release whose manifest has them"
-                    .to_owned(),
+                    .into(),
             ],
         });
         steps.extend(parent_chart_step(around));
@@ -91,18 +93,16 @@ pub(crate) fn next_steps(
         .map(ToString::to_string)
         .collect();
     let when = if around.source.claims.is_empty() {
-        steps.push(NO_DISKS.to_owned());
+        steps.push(NO_DISKS.into());
         "delete what is left of the source"
     } else {
         "when you no longer need the old disks"
     };
     if !objects.is_empty() {
-        let delete = around.command(
-            &command!("kubectl delete")
-                .args(&objects)
-                .args(["--ignore-not-found"]),
-        );
-        steps.push(format!("after that, {when}: {delete}"));
+        let delete = command!("kubectl delete")
+            .args(&objects)
+            .args(["--ignore-not-found"]);
+        steps.push(text!("after that, {when}: {}", delete));
     }
     steps
 }
@@ -114,10 +114,10 @@ fn is_pruned(around: &Surroundings) -> bool {
         || around.helm_release().is_some() && around.release.is_none()
 }
 
-fn parent_chart_step(around: &Surroundings) -> Option<String> {
+fn parent_chart_step(around: &Surroundings) -> Option<Text> {
     let (host, port) = client_address(&around.source);
     is_pruned(around).then(|| {
-        format!(
+        text!(
             "for charts that include ZooKeeper, docs/reference/adoption.md lists the values with \
              which they use {host}:{port} instead"
         )
@@ -129,22 +129,23 @@ fn helm_steps(
     ensemble: &Ensemble,
     name: &str,
     endangered: &Dependencies,
-) -> Vec<String> {
+) -> Vec<Text> {
     let (host, port) = client_address(&around.source);
-    let upgrade = format!(
+    let upgrade = text!(
         "its next upgrade must disable the chart's ZooKeeper and use {host}:{port}; render that upgrade first, and check every client's address"
     );
     let Some(release) = &around.release else {
         return vec![
-            format!(
+            text!(
                 "if Helm release {name} is still installed, do not uninstall it or roll it back: its revisions are not in this namespace, so Helm would delete or reset the inherited Services"
             ),
-            format!("if it also runs an application, {upgrade}"),
+            text!("if it also runs an application, {}", upgrade),
         ];
     };
     if let Some(object) = around.application() {
-        return vec![format!(
-            "do not uninstall Helm release {name}, which also has {object}: {upgrade}"
+        return vec![text!(
+            "do not uninstall Helm release {name}, which also has {object}: {}",
+            upgrade
         )];
     }
     if endangered.is_empty() {
@@ -154,48 +155,46 @@ fn helm_steps(
         let uninstall = command!("helm uninstall {}", name)
             .arg_if(release.has_delete_hooks, "--no-hooks")
             .for_helm(&around.namespace);
-        return vec![format!(
-            "{when}uninstall the release, which keeps the adopted objects: {uninstall}"
+        return vec![text!(
+            "{when}uninstall the release, which keeps the adopted objects: {}",
+            uninstall
         )];
     }
-    let mut steps = vec![format!(
+    let mut steps = vec![text!(
         "do not uninstall Helm release {name} yet, because that deletes what you must keep"
     )];
     if endangered.iter().any(|(it, user)| {
         it.kind == "NetworkPolicy" && *user == format!("ensemble {}", ensemble.name)
     }) {
-        steps.push(around.command(
-            &command!("kubectl zk update {} --network-policy=open", ensemble.name).purpose(
+        steps.push(command!("kubectl zk update {} --network-policy=open", ensemble.name).purpose(
                 "let the ensemble's own policy admit the clients, and add --allow-from to admit \
                  only some",
-            ),
-        ));
+            ).into());
     }
     steps.push(
-        around.command(
-            &command!(
-                "kubectl zk adopt {} --name {}",
-                around.source.name,
-                ensemble.name
-            )
-            .purpose("when you have replaced those objects, see the remaining steps"),
-        ),
+        command!(
+            "kubectl zk adopt {} --name {}",
+            around.source.name,
+            ensemble.name
+        )
+        .purpose("when you have replaced those objects, see the remaining steps")
+        .into(),
     );
     steps
 }
 
-fn gitops_step(around: &Surroundings) -> Option<String> {
+fn gitops_step(around: &Surroundings) -> Option<Text> {
     Some(match around.gitops()? {
         GitOps::ArgoCd => {
             "keep Argo CD's sync off until ZooKeeper is removed from what the Application renders"
-                .to_owned()
+                .into()
         }
         // Flux uninstalls a release whose HelmRelease is deleted, unless that is suspended.
-        GitOps::Flux(object) if object.kind == "HelmRelease" => format!(
+        GitOps::Flux(object) if object.kind == "HelmRelease" => text!(
             "keep Flux's {object} suspended until its values disable ZooKeeper or, if it has nothing else, until it is removed from Git and deleted: {}",
             object.suspend_command()
         ),
-        GitOps::Flux(object) => format!(
+        GitOps::Flux(object) => text!(
             "keep Flux's {object} suspended until ZooKeeper is removed from Git: {}",
             object.suspend_command()
         ),
@@ -203,16 +202,16 @@ fn gitops_step(around: &Surroundings) -> Option<String> {
 }
 
 /// Says how to keep the Solr Operator from creating its ZooKeeper again.
-pub(super) fn solr_steps(around: &Surroundings) -> Vec<String> {
+pub(super) fn solr_steps(around: &Surroundings) -> Vec<Text> {
     let Some(cloud) = around.solr_cloud() else {
         return Vec::new();
     };
     let (host, port) = client_address(&around.source);
     vec![
-        format!(
+        text!(
             "before you start the Solr Operator again, replace zookeeperRef.provided in SolrCloud {cloud} with zookeeperRef.connectionInfo: set internalConnectionString to {host}:{port}, and copy chroot, acl and readOnlyAcl"
         ),
-        format!(
+        text!(
             "if Solr's chart created the SolrCloud, keep that release, and instead add zk.address={host}:{port} to its values; under a GitOps controller, make either change in Git"
         ),
     ]

@@ -18,11 +18,14 @@ use crate::ensemble::selectors::isolated_directions;
 use crate::ensemble::selectors::selects;
 use crate::ensemble::selectors::service_selects;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
+use crate::text::ToText as _;
+use crate::text::text;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Obstacle {
     pub(crate) reason: String,
-    pub(crate) hints: Vec<String>,
+    pub(crate) hints: Vec<Text>,
 }
 
 /// The flags with which the user vouches for what the plugin cannot see.
@@ -69,7 +72,7 @@ impl PolicyEffects {
 }
 
 impl Obstacle {
-    pub(crate) fn new(reason: impl Into<String>, hint: impl Into<String>) -> Self {
+    pub(crate) fn new(reason: impl Into<String>, hint: impl Into<Text>) -> Self {
         Self {
             reason: reason.into(),
             hints: vec![hint.into()],
@@ -139,14 +142,15 @@ fn of_policies(name: &EnsembleName, policies: &PolicyEffects) -> Vec<Obstacle> {
 fn of_owner(around: &Surroundings) -> Option<Obstacle> {
     let owner = around.source.owner.as_ref()?;
     let mut hints = Vec::from_iter(around.solr_cloud().map(|cloud| {
-        format!(
+        text!(
             "before anything else, scale the Solr Operator's Deployment to zero, because it would \
              create that resource again for SolrCloud {cloud}; suspend any GitOps controller that \
              would scale it up"
         )
     }));
-    hints.extend(owner_deletion(&around.source, owner, &around.namespace));
-    hints.push("or stop the operator, and then add --controller-stopped".to_owned());
+
+    hints.extend(owner_deletion(&around.source, owner));
+    hints.push("or stop the operator, and then add --controller-stopped".into());
     hints.extend(solr_steps(around));
     Some(Obstacle {
         reason: format!("the operator of {owner} would start the old servers again"),
@@ -155,7 +159,7 @@ fn of_owner(around: &Surroundings) -> Option<Obstacle> {
 }
 
 /// Says how to delete the owner and nothing else, because it may also own the clients.
-pub(crate) fn owner_deletion(source: &Source, owner: &Owner, namespace: &str) -> [String; 2] {
+pub(crate) fn owner_deletion(source: &Source, owner: &Owner) -> [Text; 2] {
     let first = if source.claims.is_empty() {
         command!(
             "kubectl patch {} --type merge -p {}",
@@ -163,15 +167,15 @@ pub(crate) fn owner_deletion(source: &Source, owner: &Owner, namespace: &str) ->
             r#"{"metadata":{"finalizers":null}}"#
         )
         .purpose("first remove its finalizers")
-        .in_namespace(namespace)
+        .to_text()
     } else {
-        owner.deletion_advice(namespace)
+        owner.deletion_advice()
     };
     [
         first,
         command!("kubectl delete {} --cascade=orphan", owner)
             .purpose("then delete it without its objects")
-            .in_namespace(namespace),
+            .to_text(),
     ]
 }
 
@@ -189,14 +193,14 @@ fn of_gitops(
                 format!(
                     "Flux would start the old servers again, because {object} is not suspended"
                 ),
-                format!("suspend it: {}", object.suspend_command()),
+                text!("suspend it: {}", object.suspend_command()),
             ))
         }
         (_, Some(true)) => None,
         _ if waivers.controller_stopped => None,
         (GitOps::Flux(object), _) => Some(Obstacle::new(
             "Flux would start the old servers again",
-            format!(
+            text!(
                 "add --controller-stopped after you have run: {}",
                 object.suspend_command()
             ),

@@ -18,8 +18,8 @@ use crate::ensemble::object_fields::is_ours;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::selectors::isolated_directions;
 use crate::ensemble::selectors::service_selects;
-use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
 
 /// The labels in which charts name their release.
 const RELEASE_LABELS: [&str; 2] = [labels::INSTANCE, "release"];
@@ -67,10 +67,6 @@ pub(crate) struct FluxObject {
 }
 
 impl Surroundings {
-    pub(super) fn command(&self, command: &Suggestion) -> String {
-        command.in_namespace(&self.namespace)
-    }
-
     /// Returns the labels of the old pods, which may be gone.
     pub(super) fn old_labels(&self) -> Labels {
         let mut all = self.workloads.first().map(pod_labels).unwrap_or_default();
@@ -302,7 +298,7 @@ impl GitOps {
 }
 
 impl FluxObject {
-    pub(crate) fn suspend_command(&self) -> String {
+    pub(crate) fn suspend_command(&self) -> Text {
         command!("flux suspend {} {}", self.kind.to_lowercase(), self.name)
             .in_namespace(&self.namespace)
     }

@@ -22,6 +22,8 @@ use crate::ensemble::adoption::tests::fixture::new_ensemble;
 use crate::ensemble::adoption::tests::fixture::record;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::network_policy::PolicyMode;
+use crate::text::Text;
+use crate::text::wording::Wording;
 
 const UNINSTALL: &str = ": helm uninstall bn";
 
@@ -104,7 +106,8 @@ fn ensemble(mode: PolicyMode) -> Ensemble {
 fn steps_with(around: &Surroundings, mode: PolicyMode, mut spec: Value) -> String {
     let ensemble = ensemble(mode);
     spec["template"]["metadata"]["labels"] = json!(labels::common(&ensemble.name));
-    next_steps(around, &ensemble, &json!({"spec": spec})).join("\n")
+    Text::join(next_steps(around, &ensemble, &json!({"spec": spec})), "\n")
+        .render(&Wording::default().in_namespace("demo"))
 }
 
 fn steps(around: &Surroundings) -> String {
@@ -130,8 +133,8 @@ fn refusal(around: &Surroundings, is_suspended: Option<bool>, flags: &str) -> St
     );
     let lines = all
         .into_iter()
-        .flat_map(|it| [vec![it.reason], it.hints].concat());
-    lines.collect::<Vec<_>>().join("\n")
+        .flat_map(|it| [vec![it.reason.into()], it.hints].concat());
+    Text::join(lines, "\n").render(&Wording::default().in_namespace("demo"))
 }
 
 #[track_caller]
@@ -360,7 +363,8 @@ fn the_preview_deletes_nothing() {
         (subchart_of("druid"), "lists the values"),
         (under_flux(), "flux suspend helmrelease hr"),
     ] {
-        let text = preview(&around, &new_ensemble(3), &Value::Null).join("\n");
+        let text = Text::join(preview(&around, &new_ensemble(3), &Value::Null), "\n")
+            .render(&Wording::default().in_namespace("demo"));
         check(&text, &[line], &["helm uninstall", "kubectl delete"]);
     }
 }

@@ -20,7 +20,6 @@ use crate::ensemble::declaration::Declaration;
 use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::ineffective_settings;
 use crate::ensemble::intent::labels::Labels;
-use crate::ensemble::notation::Notation;
 use crate::ensemble::settings;
 use crate::ensemble::settings::access::SERVICE_TYPE;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
@@ -51,11 +50,7 @@ impl Spec {
         self.declare(base).map_err(Problem::in_spec)
     }
 
-    pub(super) fn declare(&self, base: Ensemble) -> Result<Declaration, Problem> {
-        Notation::File.during(|| self.validate(base))
-    }
-
-    fn validate(&self, mut base: Ensemble) -> Result<Declaration, Problem> {
+    pub(super) fn declare(&self, mut base: Ensemble) -> Result<Declaration, Problem> {
         let mut flags = fields::settings(self)?;
         // An ensemble may keep an old release, a harmful setting or an external Service, so only
         // `apply` can judge those.
@@ -142,7 +137,7 @@ fn user(user: &UserSpec) -> Result<(String, Vec<Chroot>), Problem> {
     for (index, path) in user.paths.iter().enumerate() {
         let path = path
             .parse::<Chroot>()
-            .map_err(|why| Problem::new(why).under(index).under("paths"))?;
+            .map_err(|why| Problem::new(&why).under(index).under("paths"))?;
         if !paths.contains(&path) {
             paths.push(path);
         }

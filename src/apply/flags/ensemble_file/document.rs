@@ -134,7 +134,8 @@ fn follows_from(field: &[String], removed: &[String]) -> bool {
 fn parse(object: &Node) -> Result<EnsembleFile, Problem> {
     check_header(object)?;
     let fields = shape::conform("", object, &schema::SHAPE)?;
-    let Document { metadata, spec, .. } = serde_json::from_value(fields).map_err(Problem::new)?;
+    let Document { metadata, spec, .. } =
+        serde_json::from_value(fields).map_err(|why| Problem::new(&why))?;
     // The name is checked last, because no validation can go on without it.
     let name = metadata.name.parse::<EnsembleName>();
     let namespace = value_parsers::namespace(&metadata.namespace)
@@ -149,7 +150,7 @@ fn parse(object: &Node) -> Result<EnsembleFile, Problem> {
     }
     let namespace = Some(namespace).filter(|it| !it.is_empty());
     Ok(EnsembleFile {
-        name: name.map_err(|why| Problem::new(why).under("name").under("metadata"))?,
+        name: name.map_err(|why| Problem::new(&why).under("name").under("metadata"))?,
         namespace,
         spec,
     })

@@ -1,6 +1,5 @@
 //! Passes the fields of a `spec` to the parsers of their settings, or to those of a backup schedule.
 
-use std::fmt::Display;
 use std::num::NonZeroU32;
 
 use serde_json::Value;
@@ -26,6 +25,8 @@ use crate::flags::backup::parse_endpoint_url;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::at_least_one;
+use crate::text::Text;
+use crate::text::ToText;
 use crate::ui::format::spelling::nearest;
 
 /// Returns a flag's value for each part of a field, with the part's index or key.
@@ -49,6 +50,7 @@ fn values(field: &Value) -> Vec<(Option<String>, String)> {
 /// Checks each field with the parser of its setting. The pod template has its own.
 pub(super) fn settings(spec: &Spec) -> Result<EnsembleFlags, Problem> {
     let mut change = UpdateFlags::default();
+    change.is_from_file = true;
     for setting in settings::all().filter(|it| it.name != POD_TEMPLATE) {
         let field = setting.name.field();
         let mut given = spec.settings.get(&field).map(values).unwrap_or_default();
@@ -57,7 +59,7 @@ pub(super) fn settings(spec: &Spec) -> Result<EnsembleFlags, Problem> {
         }
         for (part, value) in &given {
             setting.parser.check(value).map_err(|why| {
-                let mut problem = invalid_value(setting, value, why).under(&field);
+                let mut problem = invalid_value(setting, value, &why).under(&field);
                 problem.path.extend(part.clone());
                 problem
             })?;
@@ -76,7 +78,7 @@ pub(super) fn settings(spec: &Spec) -> Result<EnsembleFlags, Problem> {
     Ok(EnsembleFlags { change })
 }
 
-fn invalid_value(setting: &Setting, value: &str, why: String) -> Problem {
+fn invalid_value(setting: &Setting, value: &str, why: &Text) -> Problem {
     let problem = Problem::new(why);
     if setting.name == REPLICAS && value == "0" {
         return problem.hint(
@@ -140,13 +142,13 @@ pub(super) fn schedule(spec: &BackupSpec) -> Result<Option<ScheduleFlags>, Probl
     }))
 }
 
-fn parsed<T, E: Display>(
+fn parsed<T, E: ToText>(
     field: &str,
     value: Option<impl ToString>,
     parser: fn(&str) -> Result<T, E>,
 ) -> Result<Option<T>, Problem> {
     let value = value.map(|it| parser(&it.to_string())).transpose();
-    value.map_err(|why| Problem::new(why).under(field))
+    value.map_err(|why| Problem::new(&why).under(field))
 }
 
 pub(super) fn problem(error: Error) -> Problem {

@@ -6,6 +6,9 @@ use crate::apply::flags::ensemble_file::node::Content;
 use crate::apply::flags::ensemble_file::node::Node;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::Text;
+use crate::text::text;
+use crate::text::wording::Notation;
 
 /// A key with one of these includes its value by mistake, as in `{password:secret}`.
 pub(super) const SEPARATORS: [char; 3] = [':', '=', ' '];
@@ -14,20 +17,20 @@ pub(super) const SEPARATORS: [char; 3] = [':', '=', ' '];
 pub(super) struct Problem {
     /// The keys and indexes that lead to the field.
     pub(super) path: Vec<String>,
-    pub(super) message: String,
-    pub(super) hints: Vec<String>,
+    pub(super) message: Text,
+    pub(super) hints: Vec<Text>,
 }
 
 impl Problem {
-    pub(super) fn new(message: impl Display) -> Self {
+    pub(super) fn new(message: impl Into<Text>) -> Self {
         Self {
             path: Vec::new(),
-            message: message.to_string(),
+            message: message.into(),
             hints: Vec::new(),
         }
     }
 
-    pub(super) fn hint(mut self, text: impl Into<String>) -> Self {
+    pub(super) fn hint(mut self, text: impl Into<Text>) -> Self {
         self.hints.push(text.into());
         self
     }
@@ -60,10 +63,8 @@ impl Problem {
     }
 
     pub(super) fn at(self, place: &str) -> Error {
-        let error = Error::new(Kind::Usage, format!("{place}: {}", self.message));
-        Error {
-            hints: self.hints,
-            ..error
-        }
+        let in_file = |text: Text| text.in_notation(Notation::File);
+        let error = Error::new(Kind::Usage, in_file(text!("{place}: {}", self.message)));
+        self.hints.into_iter().map(in_file).fold(error, Error::hint)
     }
 }

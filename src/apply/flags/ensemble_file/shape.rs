@@ -16,6 +16,8 @@ use crate::apply::flags::ensemble_file::problem::SEPARATORS;
 use crate::apply::flags::ensemble_file::schema;
 use crate::ensemble::intent::setting;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
+use crate::text::text;
 use crate::ui::format::spelling::nearest;
 
 /// Field names of other charts, operators and pods, separated by spaces, and what to write in their place.
@@ -252,13 +254,13 @@ fn schema_fields(shape: &Value) -> impl Iterator<Item = (&str, &Value)> {
 }
 
 /// Guesses what an unknown field was meant to be.
-fn unknown_field_hint(key: &str, shape: &Value) -> String {
+fn unknown_field_hint(key: &str, shape: &Value) -> Text {
     let folded = key.replace(['-', '_'], "").to_lowercase();
     if folded.contains("passw") {
-        return "remove it; the plugin generates passwords, and keeps them in Secrets".to_owned();
+        return "remove it; the plugin generates passwords, and keeps them in Secrets".into();
     }
     if key.contains([':', '=']) {
-        return "write FIELD: VALUE, with a space after the colon".to_owned();
+        return "write FIELD: VALUE, with a space after the colon".into();
     }
     if key == "from" {
         return command!("kubectl zk create NAME --from FILE")
@@ -269,7 +271,7 @@ fn unknown_field_hint(key: &str, shape: &Value) -> String {
         .iter()
         .find(|(names, _)| names.split(' ').any(|it| it == key))
     {
-        return (*advice).to_owned();
+        return (*advice).into();
     }
     let names: Vec<&str> = schema_fields(shape).map(|it| it.0).collect();
     let same = names
@@ -282,8 +284,8 @@ fn unknown_field_hint(key: &str, shape: &Value) -> String {
         .or_else(|| setting::is_known(key).then(|| format!("spec.config.{key}")))
         .or_else(|| nearest(key, names.iter().copied()).map(str::to_owned));
     match meant {
-        Some(field) => format!("did you mean {field}?"),
-        None => format!("the fields here are {}", names.join(", ")),
+        Some(field) => text!("did you mean {field}?"),
+        None => text!("the fields here are {}", names.join(", ")),
     }
 }
 

@@ -47,10 +47,10 @@ fn load(content: impl AsRef<[u8]>) -> Result<Vec<EnsembleFile>, String> {
     read(&paths, false).map_err(|error| {
         assert_eq!(error.kind, Kind::Usage);
         let cause = error.source.map(|it| it.to_string());
-        let lines: Vec<String> = [error.message]
+        let lines: Vec<String> = [error.message.unscoped()]
             .into_iter()
             .chain(cause)
-            .chain(error.hints)
+            .chain(error.hints.iter().map(|it| it.unscoped()))
             .collect();
         lines
             .join(" | ")
@@ -309,7 +309,11 @@ fn syntax_errors_name_their_likely_cause() {
 fn reads_directories() {
     let directory = tempfile::tempdir().unwrap();
     let paths = [directory.path().to_owned()];
-    assert!(read(&paths, false).unwrap_err().hints[0].contains("-R"));
+    assert!(
+        read(&paths, false).unwrap_err().hints[0]
+            .shown()
+            .contains("-R")
+    );
     for (name, text) in [
         ("b.yml", named("b")),
         ("a.yaml", named("a")),

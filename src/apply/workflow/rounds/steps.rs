@@ -36,6 +36,7 @@ use crate::plan::rolling::update::at_size_of;
 use crate::plan::unattended::down_before;
 use crate::plan::unattended::ownership;
 use crate::poll;
+use crate::text::text;
 use crate::workflow::create;
 use crate::workflow::scale;
 use crate::workflow::update;
@@ -201,11 +202,11 @@ impl Run<'_> {
                 .await;
             }
             if is_outdated && seen.is_some_and(|it| it.sealed.is(&false) && !it.remembered) {
-                let delete =
-                    context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
-                error = error.hint(format!(
+                let delete = command!("kubectl zk delete {} --delete-data", name);
+                error = error.hint(text!(
                     "the creation keeps the size and settings that it began with; to start over \
-                     without its data: {delete}"
+                     without its data: {}",
+                    delete
                 ));
             }
             return Err(error);

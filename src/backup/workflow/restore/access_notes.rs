@@ -6,6 +6,7 @@ use crate::ensemble::formatting::abridged;
 use crate::ensemble::security::SUPERUSER;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::text;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_repair::Outcome;
 use crate::zookeeper::snapshot::acl_usage::AclUsage;
@@ -129,7 +130,6 @@ impl AccessNotes<'_> {
     }
 
     pub(super) fn hint(&self, purpose: &str, command: &Suggestion) {
-        let command = self.context.in_namespace(command);
-        self.context.ui.hint(&format!("{purpose}: {command}"));
+        self.context.ui.hint(&text!("{purpose}: {}", command));
     }
 }

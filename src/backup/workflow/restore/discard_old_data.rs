@@ -15,6 +15,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::plan::restore::step::RestoreStep;
+use crate::text::text;
 use crate::ui::format::units::size;
 
 /// Deletes the old data after confirmation. Fails unless server 1 is serving the new data.
@@ -24,7 +25,7 @@ pub(crate) async fn run(
     report: &StepReport,
 ) -> Result<Exit, Error> {
     let seen = require_managed(context, name, "discard the old data of").await?;
-    let (cluster, pod) = (context.cluster, serving_first_pod(context, &seen)?);
+    let (cluster, pod) = (context.cluster, serving_first_pod(&seen)?);
     Box::pin(require_no_doubts(context, &seen)).await?;
     let bytes = cluster.old_data_size(pod).await.map_err(exec_error)?;
     if bytes == 0 {
@@ -46,7 +47,7 @@ pub(crate) async fn run(
     context.confirm(&question, "deleted")?;
     // A restore during the prompt would have set different data aside.
     let now = require_managed(context, name, "discard the old data of").await?;
-    if serving_first_pod(context, &now)?.uid != pod.uid || 0 < cluster.delete_old_data(pod).await? {
+    if serving_first_pod(&now)?.uid != pod.uid || 0 < cluster.delete_old_data(pod).await? {
         let error = Error::new(Kind::Cluster, "the old data is still there");
         return Err(error.hint("run the same command again"));
     }
@@ -65,13 +66,13 @@ async fn require_no_doubts(context: &Context<'_>, seen: &Observed) -> Result<(),
         return Ok(());
     };
     let (name, why) = (&seen.name, finding.what);
-    let text = format!("cannot discard the old data of ensemble {name}: {why}");
-    let status = || context.in_namespace(&command!("kubectl zk status {}", name));
+    let text = text!("cannot discard the old data of ensemble {name}: {}", why);
+    let status = || command!("kubectl zk status {}", name).into();
     Err(Error::new(Kind::Refused, text).hint(finding.fix.unwrap_or_else(status)))
 }
 
 /// Returns the pod of server 1. Fails until the new data is known to be served.
-fn serving_first_pod<'a>(context: &Context<'_>, seen: &'a Observed) -> Result<&'a Pod, Error> {
+fn serving_first_pod(seen: &Observed) -> Result<&Pod, Error> {
     let serves = seen
         .members
         .get(&ServerId::any(1))
@@ -85,7 +86,7 @@ fn serving_first_pod<'a>(context: &Context<'_>, seen: &'a Observed) -> Result<&'
         "cannot discard the old data of ensemble {}: {why}",
         seen.name
     );
-    let status = context.in_namespace(&command!("kubectl zk status {}", seen.name));
+    let status = command!("kubectl zk status {}", seen.name);
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 

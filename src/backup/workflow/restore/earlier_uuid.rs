@@ -67,7 +67,7 @@ pub(super) async fn take(
         poll::until(timeout, || advance(context, ensemble, &earlier, lease)).await?;
         hand_over_to_create(lease).await
     };
-    let status = context.in_namespace(&command!("kubectl zk status {}", name));
+    let status = command!("kubectl zk status {}", name);
     Box::pin(work).await.map_err(|it| it.hint(status))
 }
 

@@ -116,10 +116,7 @@ impl RestoreReconciler<'_> {
                 self.data = Data::Made;
             }
             Next::GiveUp => {
-                return Err(stale_disks_error(
-                    self.helper.context,
-                    &self.helper.ensemble.name,
-                ));
+                return Err(stale_disks_error(&self.helper.ensemble.name));
             }
             Next::Send(disk) => self.data = self.send(disk.clone(), change).await?,
             Next::Commit(seeded) => {

@@ -38,6 +38,7 @@ use crate::observation::temporary_pod::PodState;
 use crate::observation::temporary_pod::Stage;
 use crate::plan::incident::next_step::NextStep;
 use crate::poll;
+use crate::text::text;
 use crate::ui::Line;
 use crate::ui::Progress;
 use crate::ui::format::units::bytes;
@@ -268,11 +269,11 @@ impl<'a> DiskHelper<'a> {
         let text = format!("the disk {claim} is not available: {why}");
         let pod = self.ensemble.name.restore_pod();
         let delete = command!("kubectl delete pod/{} pvc/{}", pod, claim);
-        let delete = self.context.in_namespace(&delete);
         Err(Error::new(Kind::Refused, text)
             .hint("create the StorageClass, and run the same command again")
-            .hint(format!(
-                "to use another StorageClass, first delete the empty claim: {delete}"
+            .hint(text!(
+                "to use another StorageClass, first delete the empty claim: {}",
+                delete
             )))
     }
 

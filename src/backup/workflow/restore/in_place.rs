@@ -47,6 +47,8 @@ use crate::plan::restore::RestoreState;
 use crate::plan::restore::UndoRefusal;
 use crate::plan::restore::earlier_uuid::EarlierUuid;
 use crate::plan::restore::step::RestoreStep;
+use crate::text::Text;
+use crate::text::text;
 use crate::workflow::change;
 use crate::workflow::change::LeaseRequest;
 use crate::workflow::change::Ready;
@@ -115,7 +117,7 @@ impl InPlaceRestore<'_> {
         let consequences = if phase == Phase::Fresh {
             self.preflight(&goal, &seen, backup.as_ref(), what).await?
         } else {
-            preflight::check_refusal(context, restore::unreachable_refusal(&seen), &seen, what)?;
+            preflight::check_refusal(restore::unreachable_refusal(&seen), &seen, what)?;
             preflight::resume_warning(self.backs_up(&seen))
         };
         let mut confirmed = AclRepair::default();
@@ -135,7 +137,7 @@ impl InPlaceRestore<'_> {
         let perform = async |lease: &ChangeLease<'_>| {
             let now = require_managed(context, self.name, what).await?;
             if phase == Phase::Fresh {
-                preflight::check_refusal(context, self.refusal(&goal, &seen, &now), &now, what)?;
+                preflight::check_refusal(self.refusal(&goal, &seen, &now), &now, what)?;
             }
             if !phase.still_holds(&lease.change(), &seen, &now) {
                 let text = format!(
@@ -143,7 +145,7 @@ impl InPlaceRestore<'_> {
                     self.name
                 );
                 return Err(Error::new(Kind::Refused, text)
-                    .hint(context.in_namespace(&command!("kubectl zk status {}", self.name))));
+                    .hint(command!("kubectl zk status {}", self.name)));
             }
             if let Some(backup) = &mut backup {
                 self.write_users(&now, backup, &confirmed).await?;
@@ -240,8 +242,7 @@ impl InPlaceRestore<'_> {
         let resolution = conflict::resolve_observed(goal, seen);
         let change =
             lease::announcement_for(context, goal, &resolution, seen.change.as_ref()).await?;
-        let steps =
-            predict_steps(change, state).ok_or_else(|| stale_disks_error(context, self.name))?;
+        let steps = predict_steps(change, state).ok_or_else(|| stale_disks_error(self.name))?;
         preflight::warn(context, seen, "would replace", consequences);
         self.report
             .record(self.backs_up(seen).then(|| self.backup_step()));
@@ -309,7 +310,7 @@ impl InPlaceRestore<'_> {
         seen: &Observed,
         is_overtaken: bool,
     ) -> Error {
-        error.hints.retain(|it| it != RERUN_HINT);
+        error.hints.retain(|it| *it != Text::from(RERUN_HINT));
         if error.kind != Kind::Refused {
             error = error.hint(RUN_AGAIN);
         }
@@ -327,10 +328,8 @@ impl InPlaceRestore<'_> {
         if change.aim.verb == Operation::Restore && retention_refusal(seen).is_some() {
             return error;
         }
-        let undo = self
-            .context
-            .in_namespace(&command!("kubectl zk restore {} --undo", self.name));
-        error.hint(format!("or start the servers with their old data: {undo}"))
+        let undo = command!("kubectl zk restore {} --undo", self.name);
+        error.hint(text!("or start the servers with their old data: {}", undo))
     }
 
     /// Runs the preflight checks, and returns a description of the consequences.
@@ -342,7 +341,7 @@ impl InPlaceRestore<'_> {
         what: &str,
     ) -> Result<String, Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
-        preflight::check_refusal(context, self.refusal(goal, seen, seen), seen, what)?;
+        preflight::check_refusal(self.refusal(goal, seen, seen), seen, what)?;
         if let Some(backup) = backup {
             let data = &backup.profile;
             let fits = settings_for_data::require_settings(
@@ -364,7 +363,7 @@ impl InPlaceRestore<'_> {
                 "cannot repair ensemble {}: its data is larger than jute.maxbuffer allows, and not damaged",
                 self.name
             );
-            return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&update)));
+            return Err(Error::new(Kind::Refused, text).hint(update));
         }
         settings_for_data::require_references(context, intent(seen)?).await?;
         required_secrets::require_restartable(context, seen).await?;
@@ -441,7 +440,7 @@ impl InPlaceRestore<'_> {
                     .map_or(status, |it| it.purpose("finish it")),
             };
             let text = format!("cannot undo a restore of ensemble {name}: {why}");
-            Error::new(Kind::Refused, text).hint(context.in_namespace(&hint))
+            Error::new(Kind::Refused, text).hint(hint)
         })?;
         if self.report.is_dry_run() {
             self.report.record([RestoreStep::StartWithOldData]);

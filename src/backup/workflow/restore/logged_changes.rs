@@ -59,11 +59,11 @@ pub(super) async fn read(
         }
     }
     if !has_logs {
-        return Err(unavailable(context, &seen, "no server has usable logs"));
+        return Err(unavailable(&seen, "no server has usable logs"));
     }
     let history = command!("kubectl zk znode history {}", name).purpose("to see the logged ones");
     let text = format!("no server of ensemble {name} has all of the transactions {range}");
-    Err(Error::new(Kind::NotFound, text).hint(context.in_namespace(&history)))
+    Err(Error::new(Kind::NotFound, text).hint(history))
 }
 
 pub(super) async fn tree_before(
@@ -86,7 +86,7 @@ pub(super) async fn tree_before(
         .map_err(|mut error| {
             if error.kind == Kind::Refused {
                 error.hints =
-                    vec!["to take the earlier znodes from a backup, add --from FILE".to_owned()];
+                    vec!["to take the earlier znodes from a backup, add --from FILE".into()];
             }
             error
         })

@@ -36,6 +36,7 @@ use crate::manifest::user_records;
 use crate::manifest::user_records::IdentityRecords;
 use crate::observation::object_facts;
 use crate::rights::requirement::required;
+use crate::text::text;
 use crate::workflow::permissions::require_permissions;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_repair::Evidence;
@@ -111,7 +112,7 @@ impl NewCredentials {
         };
         let chosen = candidates
             .choose()
-            .map_err(|it| unusable_error(context, &name, &it))?;
+            .map_err(|it| unusable_error(&name, &it))?;
         let has_secret = |it: &str| chosen.by_name.contains_key(&name.user_secret(it));
         let users = possible
             .into_iter()
@@ -446,11 +447,11 @@ fn secret_names(ensemble: &Ensemble, users: &BTreeSet<String>) -> Vec<String> {
     names
 }
 
-fn unusable_error(context: &Context<'_>, name: &EnsembleName, unusable: &Unusable) -> Error {
+fn unusable_error(name: &EnsembleName, unusable: &Unusable) -> Error {
     let Unusable { secret, problem } = unusable;
     let text = format!("cannot restore ensemble {name}: the existing Secret {secret} {problem}");
-    let delete = context.in_namespace(&command!("kubectl delete secret {}", secret));
+    let delete = command!("kubectl delete secret {}", secret);
     Error::new(Kind::Refused, text)
         .hint("correct that Secret, or choose another name")
-        .hint(format!("or, if nobody needs it: {delete}"))
+        .hint(text!("or, if nobody needs it: {}", delete))
 }

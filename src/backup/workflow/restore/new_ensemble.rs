@@ -32,6 +32,7 @@ use crate::flags::security::protect;
 use crate::health::danger::Setting;
 use crate::plan::create::start_resume_or_refuse::object_conflict;
 use crate::plan::restore::step::RestoreStep;
+use crate::text::text;
 use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
@@ -114,7 +115,7 @@ async fn restore_first_disk(
         .strangers
         .retain(|it| it.kind != "Secret" || !reused.contains(&it.name));
     if let Some(refusal) = object_conflict(&ensemble, &preflight.existing) {
-        return Err(create_refusal_error(context, &ensemble, false, refusal));
+        return Err(create_refusal_error(&ensemble, false, refusal));
     }
     if let Some(uuid) = context
         .cluster
@@ -126,10 +127,10 @@ async fn restore_first_disk(
             credentials.write(context).await?;
         }
         if !credentials.repair(&prepared).is_empty() {
-            let audit =
-                context.in_namespace(&command!("kubectl zk znode acl audit {} --superuser", name));
-            ui.hint(&format!(
-                "if a user's Secret has changed since, check the ACLs: {audit}"
+            let audit = command!("kubectl zk znode acl audit {} --superuser", name);
+            ui.hint(&text!(
+                "if a user's Secret has changed since, check the ACLs: {}",
+                audit
             ));
         }
         return Ok((ensemble, uuid));

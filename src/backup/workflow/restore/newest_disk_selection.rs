@@ -18,7 +18,6 @@ use crate::backup::plan::disk_comparison_doubts::Logs;
 use crate::backup::workflow::restore::helper_pod::DiskHelper;
 use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::backup::workflow::restore::settings_for_data;
-use crate::engine::Context;
 use crate::engine::private_file;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -28,6 +27,7 @@ use crate::error::Kind;
 use crate::flags::file_argument::write_error;
 use crate::health::danger::Severity;
 use crate::manifest::restore_pods_and_claims;
+use crate::text::text;
 
 /// The data read from one server's disk.
 pub(super) struct Survivor {
@@ -114,7 +114,7 @@ pub(super) async fn newest_survivor(
             "server {id} may have had the newest data, but its logs are missing or damaged"
         );
         let partial = "for a copy that may lack data, restore needs --allow-inexact";
-        let error = manual_choice_error(helper.context, &helper.ensemble.name, &text);
+        let error = manual_choice_error(&helper.ensemble.name, &text);
         return Err(helper.give_up(with_ways_on(error.hint(partial), id)).await);
     }
     if !helper.ensemble.roles().contains_key(&newest.id) && found.is_marked_as_non_voter(newest.id)
@@ -123,7 +123,7 @@ pub(super) async fn newest_survivor(
             "the newest data is that of server {}, which a scale has removed, so a backup may be newer",
             newest.id
         );
-        let error = manual_choice_error(helper.context, &helper.ensemble.name, &text);
+        let error = manual_choice_error(&helper.ensemble.name, &text);
         return Err(helper.give_up(error).await);
     }
     let (context, profile) = (helper.context, &newest.data.profile);
@@ -133,17 +133,15 @@ pub(super) async fn newest_survivor(
                 .arg_if(newest.state().logs != Logs::Complete, "--allow-inexact")
                 .purpose("a new ensemble gets the default settings, and those that the data needs");
             // `update` is refused while the repair is unfinished.
-            let undo = context.in_namespace(&command!(
-                "kubectl zk restore {} --undo",
-                helper.ensemble.name
-            ));
-            let update = format!(
-                "to keep this ensemble, run {undo}, which may report that the servers crash, and \
+            let undo = command!("kubectl zk restore {} --undo", helper.ensemble.name);
+            let update = text!(
+                "to keep this ensemble, run {}, which may report that the servers crash, and \
                  then: {}",
-                settings_for_data::update_command(context, profile, helper.ensemble)
+                undo,
+                settings_for_data::update_command(profile, helper.ensemble)
             );
             Error {
-                hints: vec![context.in_namespace(&create), update],
+                hints: vec![create.into(), update],
                 ..error
             }
         })?;
@@ -156,15 +154,16 @@ pub(super) async fn newest_survivor(
 }
 
 /// Builds the error for a repair whose disk with the newest data has disappeared.
-pub(super) fn stale_disks_error(context: &Context<'_>, name: &EnsembleName) -> Error {
-    manual_choice_error(context, name, "the other disks may have older data")
+pub(super) fn stale_disks_error(name: &EnsembleName) -> Error {
+    manual_choice_error(name, "the other disks may have older data")
 }
 
 /// Builds the error for cases in which only the user can decide which data is correct.
-fn manual_choice_error(context: &Context<'_>, name: &EnsembleName, why: &str) -> Error {
-    let restore = context.in_namespace(&command!("kubectl zk restore {} --from FILE", name));
-    Error::new(Kind::Refused, why).hint(format!(
-        "choose one of the copies, or a backup, yourself: {restore}"
+fn manual_choice_error(name: &EnsembleName, why: &str) -> Error {
+    let restore = command!("kubectl zk restore {} --from FILE", name);
+    Error::new(Kind::Refused, why).hint(text!(
+        "choose one of the copies, or a backup, yourself: {}",
+        restore
     ))
 }
 
@@ -214,9 +213,7 @@ async fn read_disk(
         Err(why) if why.is_damage() => {
             let restore = command!("kubectl zk restore {} --from FILE", helper.ensemble.name)
                 .purpose("to restore other data");
-            let error = why
-                .explain(what, &path)
-                .hint(helper.context.in_namespace(&restore));
+            let error = why.explain(what, &path).hint(restore);
             return Ok(Disk::Unreadable(Error {
                 kind: Kind::Refused,
                 ..error

@@ -29,6 +29,7 @@ use crate::plan::create::start_resume_or_refuse::object_conflict;
 use crate::plan::incident::disks::before_stopping;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::restore::Refusal;
+use crate::text::Text;
 use crate::view::backup_summary::describe_past;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::permissions::require_permissions;
@@ -37,7 +38,6 @@ use crate::zookeeper::zxid_from_logged_votes::Vote;
 
 /// Converts the planner's refusal, if any, into an error with hints.
 pub(super) fn check_refusal(
-    context: &Context<'_>,
     refusal: Option<Refusal>,
     seen: &Observed,
     what: &str,
@@ -88,10 +88,7 @@ pub(super) fn check_refusal(
             "if its disk is empty or readable, leave server {id} out of --lost"
         ));
     }
-    Err(hints
-        .iter()
-        .map(|it| context.in_namespace(it))
-        .fold(error, Error::hint))
+    Err(hints.iter().map(Text::from).fold(error, Error::hint))
 }
 
 /// Checks that the user can save copies to `folder` and start the servers again after stopping
@@ -118,7 +115,7 @@ pub(super) async fn check_can_start(
         .preflight(&ensemble.name, &|_| ensemble.clone())
         .await?;
     if let Some(refusal) = object_conflict(ensemble, &preflight.existing) {
-        return Err(create_refusal_error(context, ensemble, true, refusal));
+        return Err(create_refusal_error(ensemble, true, refusal));
     }
     let dry = ApplyOptions {
         dry_run: true,
@@ -130,13 +127,11 @@ pub(super) async fn check_can_start(
         .await
     {
         Err(fault) if fault.is_conflict() => {
-            let back = context.in_namespace(
-                &command!(
-                    "kubectl zk create {} --force-conflicts --no-wait",
-                    ensemble.name
-                )
-                .purpose("first take the fields back"),
-            );
+            let back = command!(
+                "kubectl zk create {} --force-conflicts --no-wait",
+                ensemble.name
+            )
+            .purpose("first take the fields back");
             return Err(Error::new(Kind::Refused, fault.to_string()).hint(back));
         }
         applied => applied?,
@@ -152,10 +147,8 @@ pub(super) async fn check_can_start(
                 "nothing was changed, because the servers could not start again",
             );
             Err(error.caused_by(fault).hint(
-                context.in_namespace(
-                    &command!("kubectl describe resourcequota")
-                        .purpose("raise the quota that this shows"),
-                ),
+                command!("kubectl describe resourcequota")
+                    .purpose("raise the quota that this shows"),
             ))
         }
         // Stopping the servers frees their share of a ResourceQuota, whose status is Forbidden.

@@ -32,6 +32,7 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims::FillParams;
+use crate::text::text;
 use crate::ui::Ui;
 use crate::view::backup_summary::FileView;
 use crate::view::backup_summary::Source;
@@ -172,13 +173,10 @@ impl PreparedSnapshot {
                 "the source's --tls-secret {secret} is not taken over, because {why}; without \
                  that flag, clients that trust only its issuer cannot connect"
             ));
-            let update = context.in_namespace(&command!(
-                "kubectl zk update {} --tls-secret {}",
-                name,
-                secret
-            ));
-            ui.hint(&format!(
-                "once that Secret has a certificate for this ensemble: {update}"
+            let update = command!("kubectl zk update {} --tls-secret {}", name, secret);
+            ui.hint(&text!(
+                "once that Secret has a certificate for this ensemble: {}",
+                update
             ));
         }
         Ok(Ensemble {

@@ -91,7 +91,7 @@ impl SecretRestore<'_> {
                 let why = "no backup has the superuser's password, so load the new one before you \
                            next change members or users";
                 let restart = command!("kubectl zk restart {}", self.name).purpose(why);
-                ui.hint(&context.in_namespace(&restart));
+                ui.hint(&restart);
             }
             None => {}
         }
@@ -145,7 +145,7 @@ impl SecretRestore<'_> {
                     let first = secrets::restore_command(name).purpose(
                         "--confirm does not accept another ensemble's Secrets; restore them first",
                     );
-                    return Err(error.hint(self.context.in_namespace(&first)));
+                    return Err(error.hint(first));
                 }
                 return Err(error
                     .hint("to restore the Secrets and keep the data, add --secrets-only")
@@ -178,7 +178,7 @@ impl SecretRestore<'_> {
         };
         let attempt = Attempt::of(action);
         lease::check_conflict(context, &seen, &goal, &attempt).await?;
-        check_refusal(context, refusal, &seen, action)
+        check_refusal(refusal, &seen, action)
     }
 
     async fn find(
@@ -200,7 +200,7 @@ impl SecretRestore<'_> {
         {
             let text =
                 format!("cannot restore the Secrets of ensemble {name}: it is being deleted");
-            let status = context.in_namespace(&command!("kubectl zk status {}", name));
+            let status = command!("kubectl zk status {}", name);
             return Err(Error::new(Kind::Refused, text).hint(status));
         }
         let found = Box::pin(missing_secrets::find(

@@ -32,6 +32,8 @@ use crate::plan::guard::Data;
 use crate::plan::guard::Evidence;
 use crate::plan::guard::Review;
 use crate::plan::guard::Transition;
+use crate::text::Text;
+use crate::text::text;
 use crate::ui::Ui;
 use crate::workflow::admission::next_pods;
 use crate::workflow::admission::restarted_pods::trial_pod;
@@ -54,18 +56,18 @@ pub(super) fn adapt_settings(
         .into_iter()
         .partition(|it| flags.0.contains(&it.setting));
     if explicit.iter().any(|it| Severity::Unusable <= it.severity) {
-        let hint = format!("use {}", sizing::change(data, ensemble, &explicit));
+        let hint = text!("use {}", sizing::change(data, ensemble, &explicit));
         return Err(refusal(ensemble, &explicit).hint(hint));
     }
     if !explicit.is_empty() {
-        ui.warning(&format!(
+        ui.warning(&text!(
             "{}; consider {}",
             problems(&explicit),
             sizing::change(data, ensemble, &explicit)
         ));
     }
     if !free.is_empty() {
-        ui.warning(&format!(
+        ui.warning(&text!(
             "{}, so the ensemble gets {}",
             problems(&free),
             sizing::change(data, ensemble, &free)
@@ -109,14 +111,14 @@ pub(super) fn require_settings(
         warnings,
         ..
     } = review(data, ensemble);
-    let update = update_command(context, data, ensemble);
+    let update = update_command(data, ensemble);
     if mismatches.iter().any(|it| severity <= it.severity) {
-        return Err(refusal(ensemble, &mismatches).hint(format!("run this first: {update}")));
+        return Err(refusal(ensemble, &mismatches).hint(text!("run this first: {}", update)));
     }
     if !mismatches.is_empty() {
         context
             .ui
-            .warning(&format!("{}; consider: {update}", problems(&mismatches)));
+            .warning(&text!("{}; consider: {}", problems(&mismatches), update));
     }
     for warning in warnings {
         context.ui.warning(&warning);
@@ -124,13 +126,9 @@ pub(super) fn require_settings(
     Ok(())
 }
 
-pub(super) fn update_command(
-    context: &Context<'_>,
-    data: &DataProfile,
-    ensemble: &Ensemble,
-) -> String {
+pub(super) fn update_command(data: &DataProfile, ensemble: &Ensemble) -> Text {
     let flags = sizing::change(data, ensemble, &review(data, ensemble).mismatches);
-    context.in_namespace(&flags.command(&ensemble.name))
+    flags.command(&ensemble.name).into()
 }
 
 /// Refuses if the first disk lacks space for both the old and the new data. Without `pods/exec`,
@@ -166,15 +164,13 @@ pub(super) async fn require_free_space(
     );
     let size = (i128::from(volume.used >> 20) + needed) * 2 / 1024 + 1;
     Err(Error::new(Kind::Refused, text)
-        .hint(format!(
+        .hint(text!(
             "run this first: {}",
             seen.advice(&STORAGE.set(format!("{size}Gi")).urgent())
         ))
         .hint(
-            context.in_namespace(
-                &command!("kubectl zk restore {} --discard", name)
-                    .purpose("or delete the data from before an earlier restore"),
-            ),
+            command!("kubectl zk restore {} --discard", name)
+                .purpose("or delete the data from before an earlier restore"),
         ))
 }
 

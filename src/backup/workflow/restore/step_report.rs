@@ -58,7 +58,7 @@ impl StepReport {
         outcome: &str,
         result: Result<Exit, Error>,
     ) -> Result<Exit, Error> {
-        let error = result.as_ref().err().map(Error::to_string);
+        let error = result.as_ref().err().map(|it| context.ui.word(it));
         let claim = |id| format!("persistentvolumeclaim/{}", name.claim(id));
         let step_view = |step: RestoreStep| {
             let deletes = match &step {

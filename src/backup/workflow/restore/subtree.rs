@@ -36,6 +36,7 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::health::danger::Severity;
 use crate::poll;
+use crate::text::text;
 use crate::workflow::batched_writes;
 use crate::workflow::batched_writes::BatchError;
 use crate::workflow::batched_writes::MAX_BATCH_BYTES;
@@ -201,7 +202,6 @@ async fn select(
     let node = ZnodePath::from_server(from);
     let history = command!("kubectl zk znode history {} {}", name, node)
         .purpose("to undo a recent change from the servers' logs");
-    let history = context.in_namespace(&history);
     let (ops, later) = match &options.undo {
         Some((range, _)) => Box::pin(logged_changes::read(context, name, from, *range)).await?,
         None => Default::default(),
@@ -315,7 +315,7 @@ async fn compare(
     if existing.refused.is_some() || !matches!(policy, Policy::Keep) && has_unreadable() {
         return Err(scan_error(Code::NoAuth.into()));
     }
-    require_parent(context, options, session, &wanted[0], existing.states[0]).await?;
+    require_parent(options, session, &wanted[0], existing.states[0]).await?;
     Ok(found)
 }
 
@@ -409,7 +409,6 @@ async fn open(
 
 /// With `--to`, the parent znode must already exist, because the backup does not define it.
 async fn require_parent(
-    context: &Context<'_>,
     options: &SubtreeOptions,
     session: &mut ServerSession,
     first: &DesiredZnode,
@@ -428,7 +427,7 @@ async fn require_parent(
         above
     );
     let error = Error::new(Kind::NotFound, format!("the znode {above} does not exist"));
-    Err(error.hint(format!("create it: {}", context.in_namespace(&create))))
+    Err(error.hint(text!("create it: {}", create)))
 }
 
 fn confirm_overwrite(

@@ -10,6 +10,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Kind;
+use crate::text::text;
 use crate::workflow::credentials::acl_rewrite;
 use crate::zookeeper::snapshot::acl_repair::AclRepair;
 use crate::zookeeper::snapshot::acl_repair::Evidence;
@@ -125,11 +126,9 @@ pub(super) async fn require_no_conflict(
     };
     let told = change.describe(context.cluster.now());
     let error = Error::new(Kind::Refused, format!("{outcome} ensemble {name}: {told}"));
-    let finish = change.aim.suggestion(name).map(|it| {
-        format!(
-            "wait for that change, or finish it: {}",
-            context.in_namespace(&it)
-        )
-    });
+    let finish = change
+        .aim
+        .suggestion(name)
+        .map(|it| text!("wait for that change, or finish it: {}", it));
     Err(finish.into_iter().fold(error, Error::hint))
 }

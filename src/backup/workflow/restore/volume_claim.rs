@@ -11,6 +11,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore_pods_and_claims;
 use crate::poll;
+use crate::text::text;
 
 /// Creates or takes over the first claim and returns its name. Fails if any other object has the
 /// ensemble's name. A dry run fails in the same cases, and changes nothing.
@@ -40,7 +41,7 @@ pub(super) async fn prepare_claim(
     let prepared = poll::until(helper.time_left(), prepare)
         .await
         .map_err(with_rerun_hint)?;
-    let delete = context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
+    let delete = command!("kubectl zk delete {} --delete-data", name);
     match prepared {
         RestoreClaimState::Acquired | RestoreClaimState::Changing => {
             // A concurrent `create` either sees the disk or is detected here.
@@ -48,25 +49,26 @@ pub(super) async fn prepare_claim(
             Ok(disk)
         }
         RestoreClaimState::Filled => {
-            let create = context.in_namespace(&command!("kubectl zk create {}", name));
+            let create = command!("kubectl zk create {}", name);
             Err(refused(name, &format!("its disk {disk} has data already"))
-                .hint(format!("create the ensemble from it: {create}"))
+                .hint(text!("create the ensemble from it: {}", create))
                 .hint("or choose another name")
-                .hint(format!("or, if nobody needs that data any more: {delete}")))
+                .hint(text!("or, if nobody needs that data any more: {}", delete)))
         }
         RestoreClaimState::Mismatched => {
             let why = format!("its disk {disk} was begun with another size or StorageClass");
             let mut error = refused(name, &why);
             // The pod may belong to a restore that is still running, so deleting it is left to the user.
             if context.cluster.helper_pod(name).await?.is_some() {
-                let pod =
-                    context.in_namespace(&command!("kubectl delete pod {}", name.restore_pod()));
-                error = error.hint(format!(
-                    "if no other restore is running, first delete the pod that uses the disk: {pod}"
+                let pod = command!("kubectl delete pod {}", name.restore_pod());
+                error = error.hint(text!(
+                    "if no other restore is running, first delete the pod that uses the disk: {}",
+                    pod
                 ));
             }
-            Err(error.hint(format!(
-                "delete it, and run the same command again: {delete}"
+            Err(error.hint(text!(
+                "delete it, and run the same command again: {}",
+                delete
             )))
         }
         RestoreClaimState::Unknown => {
@@ -90,13 +92,13 @@ pub(super) async fn require_name_free(
         return Ok(());
     };
     let why = format!("{other} exists, and no existing data is replaced");
-    let delete = context.in_namespace(&command!("kubectl zk delete {} --delete-data", name));
+    let delete = command!("kubectl zk delete {} --delete-data", name);
     let change = context.cluster.announced(name).await.ok().flatten();
     if let Some(finish) = change.and_then(|it| it.aim.suggestion(name)) {
-        let finish = context.in_namespace(&finish);
         return Err(refused(name, &why)
-            .hint(format!(
-                "a change of it is not finished; to finish that: {finish}"
+            .hint(text!(
+                "a change of it is not finished; to finish that: {}",
+                finish
             ))
             .hint("or choose another name"));
     }
@@ -107,9 +109,9 @@ pub(super) async fn require_name_free(
     if has_intent {
         let restore = command!("kubectl zk restore {} --from FILE", name)
             .purpose("or overwrite all its data with a backup");
-        error = error.hint(context.in_namespace(&restore));
+        error = error.hint(restore);
     }
-    Err(error.hint(format!("or, if nobody needs its data any more: {delete}")))
+    Err(error.hint(text!("or, if nobody needs its data any more: {}", delete)))
 }
 
 fn refused(name: &EnsembleName, why: &str) -> Error {

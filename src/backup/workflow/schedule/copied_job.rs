@@ -11,6 +11,8 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::scheduled_backup_record::ScheduleRecord;
+use crate::text::Text;
+use crate::text::text;
 
 /// Fails in a pod outside the namespace that the command names.
 pub(crate) fn check_apply(context: &Context<'_>, name: &str) -> Result<(), Error> {
@@ -29,7 +31,7 @@ pub(crate) async fn check_backup(context: &Context<'_>, name: &EnsembleName) -> 
     let original = std::mem::replace(&mut cluster.namespace, home.clone());
     let record = cluster.get::<ConfigMap>(&name.backup_job()).await;
     let hint = match record.ok().and_then(|it| ScheduleRecord::read(&it?)?.flags) {
-        Some(flags) => format!(
+        Some(flags) => text!(
             "to back up the copy, schedule it anew: {}",
             reschedule(name, &flags, &original, &home)
         ),
@@ -53,7 +55,7 @@ fn refusal(context: &Context<'_>, home: &str) -> Error {
     Error::new(Kind::Refused, text)
 }
 
-fn status_hint(name: &str, home: &str) -> String {
+fn status_hint(name: &str, home: &str) -> Text {
     command!("kubectl zk status {}", name)
         .purpose("for the commands that complete the copy")
         .in_namespace(home)

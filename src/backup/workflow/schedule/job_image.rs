@@ -2,6 +2,8 @@
 
 use crate::ensemble::intent::image;
 use crate::ensemble::settings::servers::IMAGE;
+use crate::text::Text;
+use crate::text::text;
 
 /// An image, and where its name comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,14 +41,13 @@ impl<'a> JobImage<'a> {
     }
 
     /// Returns the message that names an image which the user did not specify.
-    pub(crate) fn notice(self) -> Option<String> {
+    pub(crate) fn notice(self) -> Option<Text> {
         match self {
             Self::Flag(_) => None,
-            Self::Release(name) => {
-                Some(format!("the jobs use this plugin version's image, {name}"))
-            }
-            Self::Kept(name) => Some(format!(
-                "the jobs keep their image, {name}; use {IMAGE} to change it"
+            Self::Release(name) => Some(text!("the jobs use this plugin version's image, {name}")),
+            Self::Kept(name) => Some(text!(
+                "the jobs keep their image, {name}; use {} to change it",
+                IMAGE
             )),
         }
     }
@@ -80,7 +81,7 @@ mod tests {
         for current in ["example.com:5000/team/zk:0.1.0", RELEASE] {
             let image = JobImage::Release(RELEASE).replacing(current);
             assert_eq!(image, JobImage::Release(RELEASE));
-            assert!(image.notice().unwrap().ends_with(RELEASE));
+            assert!(image.notice().unwrap().shown().ends_with(RELEASE));
         }
     }
 
@@ -95,7 +96,7 @@ mod tests {
         ] {
             let image = JobImage::Release(RELEASE).replacing(current);
             assert_eq!(image.name(), current);
-            assert!(image.notice().unwrap().contains("--image"));
+            assert!(image.notice().unwrap().shown().contains("--image"));
         }
     }
 }

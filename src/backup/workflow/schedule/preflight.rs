@@ -13,6 +13,7 @@ use crate::error::Setback;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
+use crate::text::text;
 
 /// Fails if the claim or the Secret of the jobs is missing, and warns if the claim is a server's.
 pub(crate) async fn require_dependencies(
@@ -23,7 +24,7 @@ pub(crate) async fn require_dependencies(
         let text = format!("{missing} not found in namespace {:?}", schedule.namespace);
         return Err(Error::new(Kind::NotFound, text)
             .caused_by(Setback::MissingDependency)
-            .hint(context.in_namespace(&creation_command(schedule))));
+            .hint(creation_command(schedule)));
     }
     if let Store::Claim(claim) = schedule.store
         && let Some(id) = claim.rsplit('-').nth(1).and_then(|it| it.parse().ok())
@@ -81,9 +82,10 @@ pub(crate) async fn schedule_objects(
     if other.account_annotations().is_none() {
         return Err(error);
     }
-    let delete = command!("kubectl delete serviceaccount {}", name.backup_job()).purpose(format!(
-        "if it is meant for these backups, copy its annotations to {ACCOUNT_ANNOTATIONS}, and \
- then delete it"
+    let delete = command!("kubectl delete serviceaccount {}", name.backup_job()).purpose(text!(
+        "if it is meant for these backups, copy its annotations to {}, and \
+ then delete it",
+        ACCOUNT_ANNOTATIONS
     ));
-    Err(error.hint(context.in_namespace(&delete)))
+    Err(error.hint(delete))
 }

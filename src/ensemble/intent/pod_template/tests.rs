@@ -4,7 +4,7 @@ use super::*;
 use serde_json::json;
 
 fn refused(template: Value) -> String {
-    PodTemplate::new(template).unwrap_err().to_string()
+    PodTemplate::new(template).unwrap_err().to_text().shown()
 }
 
 #[test]

@@ -1,6 +1,5 @@
 //! Tables of `zoo.cfg` keys, which `setting` uses for validation.
 
-use crate::ensemble::notation::Notation;
 use crate::ensemble::security::ADMIN_PORT_TEXT;
 use crate::ensemble::security::FIXED_CLIENT_PORT_REASON;
 use crate::ensemble::security::METRICS_PORT_TEXT;
@@ -298,10 +297,9 @@ pub(crate) const KNOWN: &str = "
     watcherCleanThreadsNum watcherCleanThreshold
 ";
 
-/// Returns a reason that names a field instead of a flag, if the key came from an ensemble file.
+/// Returns a reason that names a field instead of a flag, for the user of an ensemble file.
 pub(super) fn reason_in_file(key: &str) -> Option<&'static str> {
     match key {
-        _ if !Notation::is_declarative() => None,
         "clientPort" => Some("the client port is fixed; expose another with serviceType"),
         "dataDir" => Some("the data is always on the server's own disk; storage sets its size"),
         "jute.maxbuffer" => Some(

@@ -4,7 +4,7 @@ use super::*;
 
 #[track_caller]
 fn refused(line: &str) -> String {
-    parse([line]).unwrap_err().to_string()
+    parse([line]).unwrap_err().to_text().shown()
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn no_system_property_does_what_no_setting_may() {
         "-Dzookeeper.db.autocreate=true",
         "-Dzookeeper.snapshot.trust.empty",
     ] {
-        let refused = check_jvm_flags(flags).unwrap_err().to_string();
+        let refused = check_jvm_flags(flags).unwrap_err().to_text().shown();
         assert!(refused.starts_with("zookeeper."), "{refused}");
     }
     for flags in [
@@ -171,7 +171,7 @@ fn the_users_settings_win() {
 fn dependent_settings_are_validated() {
     let user = |lines: &[&str]| parse(lines.iter().copied()).unwrap();
     let port = user(&["secureClientPort=2281", "serverCnxnFactory=x"]);
-    let missing = check_consistency(&port, "").unwrap_err().to_string();
+    let missing = check_consistency(&port, "").unwrap_err().to_text().shown();
     let wanted = "secureClientPort needs ssl.keyStore.location, which is not set";
     assert_eq!(missing, wanted);
     let flags = "-Xss1m -Dzookeeper.ssl.keyStore.location=/k.pem";
@@ -189,7 +189,10 @@ fn dependent_settings_are_validated() {
             "and metricsProvider.httpPort are both 7000",
         ),
     ] {
-        let told = check_consistency(&user(lines), "").unwrap_err().to_string();
+        let told = check_consistency(&user(lines), "")
+            .unwrap_err()
+            .to_text()
+            .shown();
         assert!(told.contains(why), "{told}");
     }
     let off = user(&["admin.enableServer=false", "metricsProvider.httpPort=8080"]);

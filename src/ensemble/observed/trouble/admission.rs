@@ -9,6 +9,7 @@ use crate::ensemble::observed::trouble::error_patterns;
 use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::text;
 
 /// OpenShift's message for a rejected pod. The objections of each constraint follow in brackets.
 const NO_CONSTRAINT: &str = "unable to validate against any security context constraint";
@@ -31,11 +32,11 @@ impl Workload {
         }
         let fix = match error_cause_extraction::quota_name(why) {
             Some(_) if needs_cpu_request(why, seen) => seen.cure(&CPU.set("100m")),
-            Some(quota) => command!("kubectl describe resourcequota {}", quota),
+            Some(quota) => command!("kubectl describe resourcequota {}", quota).into(),
             None if error_cause_extraction::is_limit_range_violation(why) => {
-                command!("kubectl describe limitranges")
+                command!("kubectl describe limitranges").into()
             }
-            None => describe,
+            None => describe.into(),
         };
         Trouble::lasting(format!("its pod cannot be created: {reason}"), fix)
     }
@@ -78,18 +79,17 @@ fn diagnose_scc_rejection(objections: &str, seen: &Observed, describe: Suggestio
             namespace
         )
         .as_administrator();
-        let what = format!(
-            "{what}; the ensemble was not created with --run-as-user none; an administrator can allow its user: {grant}"
+        let advice = text!(
+            "the ensemble was not created with --run-as-user none; an administrator can allow its user: {}",
+            grant
         );
-        return Trouble::lasting(what, describe);
+        return Trouble::lasting(what, describe).with_advice(advice);
     }
-    let create = command!("kubectl zk create {} --run-as-user none", name).in_namespace(namespace);
-    Trouble::lasting(
-        format!(
-            "{what}; to let OpenShift choose the user, delete the ensemble and create it again, adding your other flags: {create}"
-        ),
-        command!("kubectl zk delete {} --delete-data", name),
-    )
+    let create = command!("kubectl zk create {} --run-as-user none", name).purpose(
+        "to let OpenShift choose the user, delete the ensemble and create it again, adding your \
+         other flags",
+    );
+    Trouble::lasting(what, command!("kubectl zk delete {} --delete-data", name)).with_advice(create)
 }
 
 /// Whether a quota rejects a server of a sealed ensemble because it has no CPU request.

@@ -24,7 +24,7 @@ impl Member {
             return Some(Trouble::lasting(
                 format!("{what}: {why}: {thrown}"),
                 seen.raise_max_buffer_command(length)
-                    .unwrap_or_else(|| pod.logs_command()),
+                    .unwrap_or_else(|| pod.logs_command().into()),
             ));
         }
         if exception::is_later_epoch(thrown) {
@@ -39,7 +39,7 @@ impl Member {
                 format!(
                     "{what}: it has accepted a later epoch than the leader's ({caveat}): {thrown}"
                 ),
-                replace.unwrap_or_else(|| pod.logs_command()),
+                replace.unwrap_or_else(|| pod.logs_command().into()),
             ));
         }
         Some(Trouble::new(

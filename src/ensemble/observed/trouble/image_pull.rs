@@ -80,7 +80,7 @@ impl Pod {
         let full = format!("docker.io/{library}{}", self.image);
         let fix = match seen.ensemble() {
             Some(_) => seen.cure(&IMAGE.set(&full)),
-            None => self.describe_command(),
+            None => self.describe_command().into(),
         };
         let what =
             format!("{what}; the container runtime needs a name with a registry, such as {full}");

@@ -7,9 +7,11 @@ use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
-use crate::ensemble::shell::quote;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::Text;
+use crate::text::shell::quote;
+use crate::text::text;
 
 /// The start script's exit code for permanent errors (`EX_CONFIG` in sysexits.h).
 pub(super) const EX_CONFIG: i32 = 78;
@@ -164,8 +166,12 @@ impl Pod {
 
     /// Returns the command that kills the server container, which then restarts in the same pod
     /// with the same settings and data.
-    pub(crate) fn kill_container_command(&self, namespace: &str) -> String {
-        self.container_command("exec").in_namespace(namespace) + " -- bash -c " + &quote("kill 1")
+    pub(crate) fn kill_container_command(&self) -> Text {
+        text!(
+            "{} -- bash -c {}",
+            self.container_command("exec"),
+            quote("kill 1")
+        )
     }
 
     /// kubectl defaults to the first container.

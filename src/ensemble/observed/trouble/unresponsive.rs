@@ -12,6 +12,7 @@ use crate::ensemble::observed::trouble::exception;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::text::text;
 
 impl Pod {
     /// Without its stores, a server closes even plaintext connections. It recovers as soon as the
@@ -37,14 +38,15 @@ impl Member {
         let what = why.to_owned();
         if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted_by_leader(self.id) {
             let lift = seen.advice(&CONFIG.set_entry("maxClientCnxns", 0).urgent());
-            let lift = format!("; to lift the limit: {lift}");
+            let lift = text!("to lift the limit: {}", lift);
             // An update needs a responding leader.
             let may_lift = seen.is_managed() && seen.leader().is_some();
             return Trouble::new(
-                what + if may_lift { &lift } else { "" },
+                what,
                 false,
                 command!("kubectl zk exec {} cons --id {}", seen.name, self.id),
-            );
+            )
+            .with_advice(may_lift.then_some(lift));
         }
         if self.is_silent(pod) && pod.may_be_loading(seen.now) {
             return Trouble::new(

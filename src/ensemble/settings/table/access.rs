@@ -47,6 +47,8 @@ use crate::ensemble::settings::parser::Edits;
 use crate::ensemble::settings::parser::List;
 use crate::ensemble::settings::parser::One;
 use crate::ensemble::settings::values;
+use crate::text::Text;
+use crate::text::text;
 
 pub(super) const SETTINGS: &[Setting] = &[
     Setting {
@@ -405,7 +407,7 @@ pub(super) const SETTINGS: &[Setting] = &[
 ];
 
 /// Parses `NAME=PORT`, or `NAME-` for no port.
-fn node_port(text: &str) -> Result<(String, Option<NonZeroU16>), String> {
+fn node_port(text: &str) -> Result<(String, Option<NonZeroU16>), Text> {
     let names = [CLIENT.0, TLS_CLIENT.0];
     match (text.split_once('='), text.strip_suffix('-')) {
         (Some((name, "")), _) | (None, Some(name)) if names.contains(&name) => {
@@ -413,9 +415,9 @@ fn node_port(text: &str) -> Result<(String, Option<NonZeroU16>), String> {
         }
         (Some((name, port)), _) if names.contains(&name) => match port.parse() {
             Ok(port) => Ok((name.to_owned(), Some(port))),
-            Err(_) => Err("expected a port, usually from 30000 to 32767".to_owned()),
+            Err(_) => Err("expected a port, usually from 30000 to 32767".into()),
         },
-        _ => Err(format!(
+        _ => Err(text!(
             "name the port {}, as in {}",
             names.join(" or "),
             NODE_PORTS.set_entry(CLIENT.0, 30181)
@@ -426,7 +428,7 @@ fn node_port(text: &str) -> Result<(String, Option<NonZeroU16>), String> {
 fn set_node_ports(
     ensemble: &mut Ensemble,
     edits: Vec<(String, Option<NonZeroU16>)>,
-) -> Result<(), String> {
+) -> Result<(), Text> {
     let ports = &mut ensemble.routing.node_ports;
     for (name, port) in edits {
         match port {
@@ -435,7 +437,7 @@ fn set_node_ports(
         };
     }
     if ports.values().collect::<BTreeSet<_>>().len() < ports.len() {
-        return Err(format!("{NODE_PORTS}: the two ports must differ"));
+        return Err(text!("{}: the two ports must differ", NODE_PORTS));
     }
     Ok(())
 }

@@ -43,6 +43,9 @@ use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
 use crate::ensemble::settings::servers::default_memory;
 use crate::ensemble::settings::values;
+use crate::text::Text;
+use crate::text::ToText as _;
+use crate::text::text;
 
 pub(super) const SETTINGS: &[Setting] = &[
     Setting {
@@ -267,7 +270,7 @@ fn observers(text: &str) -> Result<u8, String> {
     count.ok_or_else(|| format!("expected a number from 0 to {MAX_OBSERVERS}"))
 }
 
-fn set_disk_size(ensemble: &mut Ensemble, sizes: Vec<Quantity>) -> Result<(), String> {
+fn set_disk_size(ensemble: &mut Ensemble, sizes: Vec<Quantity>) -> Result<(), Text> {
     for wanted in sizes {
         let Storage::Claim { size, .. } = &mut ensemble.storage else {
             return Err(no_disk(STORAGE, "size"));
@@ -277,10 +280,7 @@ fn set_disk_size(ensemble: &mut Ensemble, sizes: Vec<Quantity>) -> Result<(), St
     Ok(())
 }
 
-pub(crate) fn set_storage_class(
-    ensemble: &mut Ensemble,
-    classes: Vec<String>,
-) -> Result<(), String> {
+pub(crate) fn set_storage_class(ensemble: &mut Ensemble, classes: Vec<String>) -> Result<(), Text> {
     for wanted in classes {
         let Storage::Claim { class, .. } = &mut ensemble.storage else {
             return Err(no_disk(STORAGE_CLASS, "class"));
@@ -290,27 +290,30 @@ pub(crate) fn set_storage_class(
     Ok(())
 }
 
-fn no_disk(name: Name, property: &str) -> String {
-    format!("{name} sets the {property} of a disk, but this ensemble keeps its data in its pods")
+fn no_disk(name: Name, property: &str) -> Text {
+    text!(
+        "{} sets the {property} of a disk, but this ensemble keeps its data in its pods",
+        name
+    )
 }
 
-fn store_jvm_flags(ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String> {
+fn store_jvm_flags(ensemble: &mut Ensemble, texts: &[String]) -> Result<(), Text> {
     for flags in texts {
         jvm_flags::check(flags)?;
-        setting::check_jvm_flags(flags).map_err(|why| why.to_string())?;
+        setting::check_jvm_flags(flags).map_err(|why| why.to_text())?;
         ensemble.jvm_flags.clone_from(flags);
     }
     Ok(())
 }
 
 /// Applies `KEY=VALUE` and `KEY-`.
-fn store_config(ensemble: &mut Ensemble, texts: &[String]) -> Result<(), String> {
+fn store_config(ensemble: &mut Ensemble, texts: &[String]) -> Result<(), Text> {
     let lines = texts.iter().map(String::as_str);
     let set = lines.clone().filter(|it| values::removed_key(it).is_none());
     for (key, value) in set.clone().filter_map(|it| it.split_once('=')) {
         setting::check_characters(key.trim(), value)?;
     }
-    let entries = setting::parse(set).map_err(|why| why.to_string())?;
+    let entries = setting::parse(set).map_err(|why| why.to_text())?;
     ensemble.config.extend(entries);
     for key in lines.filter_map(values::removed_key) {
         ensemble.config.remove(key);

@@ -8,6 +8,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::ManagedBy;
 use crate::ensemble::observed::fixture;
+use crate::ensemble::suggestion::Suggestion;
 use crate::health::assess;
 use crate::health::checks::tests::finding_lines;
 
@@ -22,11 +23,8 @@ fn adopter(phase: Phase, stopped: &[u8]) -> Observed {
     seen
 }
 
-fn command(seen: &Observed, flags: &str) -> String {
-    format!(
-        "kubectl zk adopt old --name zk{flags} -n {}",
-        seen.namespace
-    )
+fn command(flags: &str) -> Text {
+    Suggestion::quoted(format!("kubectl zk adopt old --name zk{flags}")).into()
 }
 
 /// Returns an adopted ensemble, one of whose Services has this route.
@@ -98,7 +96,7 @@ fn an_unfinished_adoption_names_its_state_and_the_next_command() {
         let finding = ADOPTION.findings(&seen).remove(0);
         assert_eq!(
             (finding.severity, finding.fix),
-            (severity, Some(command(&seen, flags)))
+            (severity, Some(command(flags)))
         );
     }
     assert!(ADOPTION.findings(&adopter(Phase::Done, &[1])).is_empty());
@@ -128,7 +126,7 @@ fn the_source_names_its_adopter() {
         finding_lines(&ADOPTION, &seen),
         [format!(
             "adoption: it is being adopted as ensemble zk [{}]",
-            command(&seen, "")
+            command("").shown()
         )]
     );
 }
@@ -162,12 +160,15 @@ fn an_inherited_name_that_leads_elsewhere_is_critical() {
         let seen = with_service(broken, route);
         let finding = INHERITED_NAMES.findings(&seen).remove(0);
         assert!(
-            finding.what.starts_with(&format!("Service {broken}, ")),
+            finding
+                .what
+                .shown()
+                .starts_with(&format!("Service {broken}, ")),
             "{finding:?}"
         );
         assert_eq!(
             (finding.severity, finding.fix),
-            (Severity::Critical, Some(command(&seen, "")))
+            (Severity::Critical, Some(command("")))
         );
     }
 }

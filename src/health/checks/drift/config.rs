@@ -7,11 +7,12 @@ use crate::ensemble::suggestion::command;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::finding::Severity;
-use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
+use crate::text::text;
 
 pub(crate) const OTHER_CONFIG: Rule = Rule {
     id: "other-config",
@@ -39,16 +40,18 @@ fn other_config(seen: &Observed) -> Vec<Case> {
 }
 
 /// Adds a restart if a pod was created after the edit, because a pod keeps its original files.
-fn fix_command(seen: &Observed, edit: &ExternalEdit) -> String {
-    let delete = in_namespace(seen, &command!("kubectl delete {}", edit.object));
+fn fix_command(seen: &Observed, edit: &ExternalEdit) -> Text {
+    let delete = command!("kubectl delete {}", edit.object);
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     if pods.all(|pod| pod.created < edit.since) {
-        return format!("{delete} && {}", reconcile_command(seen));
+        return text!("{} && {}", delete, reconcile_command(seen));
     }
-    let restart = in_namespace(seen, &command!("kubectl zk restart {}", seen.name));
-    format!(
-        "{delete} && {} --no-wait && {restart}",
-        recreate_command(seen)
+    let restart = command!("kubectl zk restart {}", seen.name);
+    text!(
+        "{} && {} --no-wait && {}",
+        delete,
+        recreate_command(seen),
+        restart
     )
 }
 

@@ -14,6 +14,8 @@ use crate::health::finding::Severity;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+use crate::text::Text;
+use crate::text::text;
 
 pub(crate) const IMAGE_DIFFERS: Rule = Rule {
     id: "image-differs",
@@ -35,9 +37,10 @@ fn image_differs(seen: &Observed) -> Vec<Case> {
     let case = |(image, ids): (String, Vec<ServerId>)| {
         let whose = servers(ids.iter().copied());
         let (by, adopt) = (set_by_clause(seen, &ids), adopt_hint(seen, &image));
-        let what = format!(
-            "the image of {whose} is {image} in Kubernetes,{by} and the ensemble's is {}: do not restart before that is changed back{adopt}",
-            ensemble.image
+        let what = text!(
+            "the image of {whose} is {image} in Kubernetes,{by} and the ensemble's is {}: do not restart before that is changed back{}",
+            ensemble.image,
+            adopt
         );
         Case::new(what).about(ids).with_fix(reconcile_command(seen))
     };
@@ -50,8 +53,10 @@ fn set_by_clause(seen: &Observed, ids: &[ServerId]) -> String {
 }
 
 /// Returns the hint for adopting `image`, or an empty string if it is not a valid reference.
-fn adopt_hint(seen: &Observed, image: &str) -> String {
+fn adopt_hint(seen: &Observed, image: &str) -> Text {
     let update =
         image::is_valid(image).then(|| seen.advice(&IMAGE.set(image).with(ForceConflicts)));
-    update.map_or_else(String::new, |it| format!("; to adopt it instead: {it}"))
+    update
+        .map(|it| text!("; to adopt it instead: {}", it))
+        .into()
 }

@@ -264,7 +264,10 @@ fn an_externally_changed_image_is_reported() {
     let silent = Probe::Unreachable("no answer within 3s".to_owned());
     seen.members.get_mut(&id(2)).unwrap().probe = silent;
     let hints = assess(&seen).findings.into_iter().filter_map(|it| it.fix);
-    assert_eq!(hints.filter(|fix| fix.contains("restart")).count(), 0);
+    assert_eq!(
+        hints.filter(|fix| fix.shown().contains("restart")).count(),
+        0
+    );
     seen.updating = true;
     assert!(
         finding_lines(&IMAGE_DIFFERS, &seen).is_empty(),

@@ -6,6 +6,7 @@ use crate::ensemble::Observed;
 use crate::health::assess;
 use crate::health::rule_outcomes::review;
 use crate::plan::incident;
+use crate::text::wording::Wording;
 use crate::ui::TextOptions;
 use crate::ui::View as _;
 use crate::ui::format::wrap::Platform;
@@ -15,9 +16,9 @@ use crate::view::status::EnsembleStatus;
 /// Asserts that the findings fit as `status` and `check` render them on each platform. On Windows,
 /// only a whole command may be longer, because it could not be pasted otherwise.
 pub(super) fn fits_80_columns(seen: &Observed) {
-    let health = assess(seen);
-    let status = EnsembleStatus::new(seen, &health);
-    let check = CheckView::new(seen, &health.summary, &review(seen));
+    let (health, wording) = (assess(seen), &Wording::default());
+    let status = EnsembleStatus::new(seen, &health, wording);
+    let check = CheckView::new(seen, &health.summary, &review(seen), wording);
     let [unix, windows] = [Platform::Unix, Platform::Windows].map(|platform| {
         let look = TextOptions {
             wide: true,
@@ -34,11 +35,14 @@ pub(super) fn fits_80_columns(seen: &Observed) {
     let actions = step
         .iter()
         .flat_map(|it| it.alternative.iter().chain([&it.action]));
+    let steps: Vec<String> = actions
+        .filter_map(|it| Some(it.command.as_ref()?.shown()))
+        .collect();
     let fixes: BTreeSet<&str> = check
         .checks
         .iter()
         .filter_map(|it| it.fix.as_deref())
-        .chain(actions.filter_map(|it| it.command.as_deref()))
+        .chain(steps.iter().map(String::as_str))
         .collect();
     let (commands, others): (Vec<&str>, Vec<&str>) =
         windows.lines().partition(|it| fixes.contains(it.trim()));

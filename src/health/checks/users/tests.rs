@@ -108,7 +108,12 @@ fn a_property_in_a_password_endangers_only_an_earlier_start_script() {
         has_property: true,
         ..UserSecret::default()
     }));
-    assert!(NO_LOGIN.findings(&seen)[0].what.ends_with("can crash"));
+    assert!(
+        NO_LOGIN.findings(&seen)[0]
+            .what
+            .shown()
+            .ends_with("can crash")
+    );
     for member in seen.members.values_mut() {
         member.pod.as_mut().unwrap().security.tests_secrets = true;
     }
@@ -131,8 +136,8 @@ fn a_running_deletion_raises_no_alarm_and_an_abandoned_one_is_continued() {
     assert!(matches!(outcome(&seen), Some(Outcome::Unknown(_))));
     seen.change.as_mut().unwrap().left = true;
     assert_eq!(
-        NO_LOGIN.findings(&seen)[0].fix.as_deref(),
-        Some("kubectl zk user delete zk kafka -n default")
+        NO_LOGIN.findings(&seen)[0].fix.as_ref().unwrap().shown(),
+        "kubectl zk user delete zk kafka -n default"
     );
 }
 

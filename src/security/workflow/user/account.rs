@@ -32,6 +32,8 @@ use crate::manifest::user_records;
 use crate::security::plan::user::SaslState;
 use crate::security::plan::user::UserRefusal;
 use crate::security::plan::user::UserState;
+use crate::text::Text;
+use crate::text::text;
 use crate::workflow::credentials::acl_rewrite::superuser_session;
 use crate::workflow::credentials::required_secrets;
 
@@ -78,7 +80,7 @@ impl<'a> Account<'a> {
         change: &'a UserChange,
     ) -> Result<Box<Self>, Error> {
         let (seen, ensemble) = require_intent(context, &change.name, "manage the users of").await?;
-        require_no_migration(context, &seen, &ensemble)?;
+        require_no_migration(&seen, &ensemble)?;
         Self::observe_secrets(context, change, seen, ensemble).await
     }
 
@@ -100,7 +102,7 @@ impl<'a> Account<'a> {
                 Kind::NotFound,
                 format!("Secret {} is missing", name.identity()),
             )
-            .hint(context.in_namespace(&command!("kubectl zk status {}", name)))
+            .hint(command!("kubectl zk status {}", name))
         })?;
         let registry = user_records::registry(&identity.metadata);
         let (mut certificates, mut exported) = (Vec::new(), Vec::new());
@@ -196,12 +198,7 @@ impl<'a> Account<'a> {
         if self.state.owns_secret() || self.state.is_listed() || self.is_resumed() {
             return Ok(());
         }
-        require_username(
-            self.context,
-            &self.seen.name,
-            self.user,
-            self.secret.as_ref(),
-        )
+        require_username(&self.seen.name, self.user, self.secret.as_ref())
     }
 
     /// Whether the same change is announced already.
@@ -228,12 +225,12 @@ impl<'a> Account<'a> {
     }
 
     /// Returns the command line of another change to this user.
-    pub(super) fn command(&self, action: UserAction) -> String {
+    pub(super) fn command(&self, action: UserAction) -> Text {
         let goal = UserGoal {
             user: self.user.to_owned(),
             action,
         };
-        self.context.in_namespace(&goal.command(&self.seen.name))
+        goal.command(&self.seen.name).into()
     }
 
     pub(super) fn refusal_error(&self, refusal: UserRefusal) -> Error {
@@ -243,10 +240,7 @@ impl<'a> Account<'a> {
                 Kind::NotFound,
                 format!("ensemble {name} has no {what} {user}"),
             )
-            .hint(
-                self.context
-                    .in_namespace(&command!("kubectl zk user list {}", name)),
-            )
+            .hint(command!("kubectl zk user list {}", name))
         };
         let problem = match refusal {
             UserRefusal::NoUser => return not_found("user"),
@@ -255,8 +249,8 @@ impl<'a> Account<'a> {
                 let [delete, create] =
                     [UserAction::Delete, UserAction::Create(None)].map(|it| self.command(it));
                 return Error::new(Kind::Refused, format!("user {user} is being deleted"))
-                    .hint(format!("to finish that: {delete}"))
-                    .hint(format!("to keep the user: {create}"));
+                    .hint(text!("to finish that: {}", delete))
+                    .hint(text!("to keep the user: {}", create));
             }
             UserRefusal::Unusable(problem) => problem,
         };
@@ -273,7 +267,7 @@ impl<'a> Account<'a> {
             format!("Secret {} {problem}{others}", self.secret_name),
         )
         .hint("correct the Secret, and run the same command again")
-        .hint(format!(
+        .hint(text!(
             "or store a random password in it: {}",
             self.command(UserAction::NewPassword)
         ))
@@ -282,7 +276,6 @@ impl<'a> Account<'a> {
 
 /// Fails if a Secret that the plugin did not create is not meant for this user.
 pub(crate) fn require_username(
-    context: &Context<'_>,
     name: &EnsembleName,
     user: &str,
     secret: Option<&Secret>,
@@ -301,21 +294,12 @@ pub(crate) fn require_username(
         secret_name,
         json!({"stringData": {USERNAME: user}})
     );
-    Err(
-        required_secrets::name_taken_error(context, name, &secret_name)
-            .caused_by(reason)
-            .hint(format!(
-                "if it is meant for this user: {}",
-                context.in_namespace(&patch)
-            )),
-    )
+    Err(required_secrets::name_taken_error(name, &secret_name)
+        .caused_by(reason)
+        .hint(text!("if it is meant for this user: {}", patch)))
 }
 
-fn require_no_migration(
-    context: &Context<'_>,
-    seen: &Observed,
-    ensemble: &Ensemble,
-) -> Result<(), Error> {
+fn require_no_migration(seen: &Observed, ensemble: &Ensemble) -> Result<(), Error> {
     let name = &seen.name;
     // The old servers of an adoption know neither the superuser nor a new user.
     let (text, command) = if let Some(adoption) = seen.unfinished_adoption() {
@@ -334,6 +318,5 @@ fn require_no_migration(
     } else {
         return Ok(());
     };
-    let command = context.in_namespace(&command);
-    Err(Error::new(Kind::Refused, text).hint(format!("finish that first: {command}")))
+    Err(Error::new(Kind::Refused, text).hint(text!("finish that first: {}", command)))
 }

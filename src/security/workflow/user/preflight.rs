@@ -25,6 +25,7 @@ use crate::security::plan::user::UserState;
 use crate::security::plan::user::UserStep;
 use crate::security::workflow::user::account::Account;
 use crate::security::workflow::user::connected;
+use crate::text::text;
 use crate::workflow::credentials::acl_rewrite;
 use crate::workflow::credentials::user_paths::foreign_path_error;
 use crate::workflow::credentials::user_paths::has_entry;
@@ -157,7 +158,7 @@ pub(super) async fn check(account: &Account<'_>, steps: &[UserStep]) -> Result<S
             Ok(ids) => survey.lost = ids,
             Err(error) => {
                 survey.is_unread = true;
-                let text = format!("whether the ACLs have the password is unknown: {error}");
+                let text = text!("whether the ACLs have the password is unknown: {}", error);
                 account.context.ui.warning(&text);
             }
         }
@@ -201,7 +202,7 @@ fn check_lost_password(account: &Account<'_>) -> Result<(), Error> {
     let restore = restore_command(&account.seen.name);
     context
         .ui
-        .hint(&context.in_namespace(&restore.purpose("to keep theirs, use an encrypted backup")));
+        .hint(&restore.purpose("to keep theirs, use an encrypted backup"));
     confirm(account, &format!("Give user {user} a new password?"))
 }
 
@@ -220,9 +221,9 @@ pub(super) async fn warn_of_other_passwords(account: &Account<'_>) -> Result<(),
             labels::is_namespace(user) && !matches!(path.split('/').nth(1), Some("" | "zookeeper"));
         let how = match path.parse::<Chroot>() {
             Ok(path) if is_accepted => account.command(UserAction::Create(Some(path))),
-            _ => format!("set the ACL of {path:?} again with znode acl set --superuser"),
+            _ => text!("set the ACL of {path:?} again with znode acl set --superuser"),
         };
-        ui.hint(&format!("to replace it once no client uses it: {how}"));
+        ui.hint(&text!("to replace it once no client uses it: {}", how));
     }
     Ok(())
 }
@@ -267,14 +268,12 @@ async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> 
     let was_deleted =
         survey.has_revoked || !account.state.is_listed() && is_recorded_as_deleted(account);
     if was_deleted && account.ensemble.security.tls.is_on() {
-        let rotate = context.in_namespace(&command!(
-            "kubectl zk tls rotate {} --ca",
-            account.seen.name
-        ));
-        context.ui.warning(&format!(
+        let rotate = command!("kubectl zk tls rotate {} --ca", account.seen.name);
+        context.ui.warning(&text!(
             "a user {user} was deleted earlier, and any client certificate that it had will match \
-             the ACLs of {path} too; to prevent that, use another name, or run `{rotate}` and \
-             drop the old CA"
+             the ACLs of {path} too; to prevent that, use another name, or run `{}` and \
+             drop the old CA",
+            rotate
         ));
         ask_on_terminal(
             account,
@@ -282,7 +281,7 @@ async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> 
         )?;
     }
     if survey.warn_of_lockout(account) {
-        let store = context.in_namespace(&if account.secret.is_some() {
+        let store = if account.secret.is_some() {
             command!(
                 "kubectl patch secret {} -p {}",
                 secret_name,
@@ -295,10 +294,10 @@ async fn check_path(account: &Account<'_>, path: &str) -> Result<Survey, Error> 
                 secret_name,
                 user
             )
-        });
+        };
         context
             .ui
-            .hint(&format!("to keep that password, store it first: {store}"));
+            .hint(&text!("to keep that password, store it first: {}", store));
         confirm(
             account,
             &format!("Replace that password in the ACLs of {path} and below?"),
@@ -478,10 +477,10 @@ pub(crate) async fn require_no_lockout(
     let text = format!(
         "ACLs in {path:?} admit user {user} with a password that is not in Secret {secret}, and its clients would be locked out"
     );
-    let command = context.in_namespace(&grant.command(&seen.name));
+    let command = grant.command(&seen.name);
     Err(Error::new(Kind::Refused, text)
         .hint(
             "to keep that password, store it in the Secret with the keys `username` and `password`",
         )
-        .hint(format!("to replace it: {command}")))
+        .hint(text!("to replace it: {}", command)))
 }

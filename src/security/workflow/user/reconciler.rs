@@ -34,6 +34,7 @@ use crate::security::workflow::user::account::UserChange;
 use crate::security::workflow::user::acls;
 use crate::security::workflow::user::preflight::Survey;
 use crate::security::workflow::user::servers;
+use crate::text::text;
 use crate::workflow::credentials::acl_rewrite::superuser_session;
 
 /// How often other writers may make a write fail, or make the command begin again.
@@ -283,10 +284,7 @@ impl<'a> Reconciler for UserReconciler<'a> {
                 Kind::Refused,
                 format!("another tool keeps changing Secret {secret}"),
             )
-            .hint(format!(
-                "to see which: {}",
-                self.context.in_namespace(&look)
-            )));
+            .hint(text!("to see which: {}", look)));
         }
         let state = self.survey.complete(account.state.clone());
         match next(&self.change.goal.action, &state, &self.done) {

@@ -176,7 +176,7 @@ pub(super) async fn log_in(account: &Account<'_>, path: Option<&str>) -> Result<
             format!("user {user} cannot log in with the password in Secret {secret_name}"),
         )
         .caused_by(why)
-        .hint(context.in_namespace(&command!("kubectl zk status {}", seen.name)))
+        .hint(command!("kubectl zk status {}", seen.name))
     };
     let unknown = |why: String| {
         context
@@ -207,7 +207,7 @@ pub(super) async fn log_in(account: &Account<'_>, path: Option<&str>) -> Result<
         match open_any_session(context, seen, &Login::default(), REQUEST_TIMEOUT).await {
             Ok(session) => session,
             Err(error) => {
-                unknown(error.to_string());
+                unknown(context.ui.word(&error));
                 return Ok(());
             }
         };

@@ -1,7 +1,7 @@
 //! The configuration formats of client software, with their limits and usage notes.
 
 use crate::ensemble::ConnectString;
-use crate::ensemble::shell::quote_posix;
+use crate::text::shell::quote_posix;
 use crate::tools::view::connection::client_security::ClientSecurity;
 use crate::tools::view::connection::client_security::PASSWORD_VARIABLE;
 use crate::tools::view::connection::client_security::PasswordLogin;

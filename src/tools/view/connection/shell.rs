@@ -1,7 +1,7 @@
 //! Renders connection strings as shell variables.
 
 use crate::ensemble::ConnectString;
-use crate::ensemble::shell;
+use crate::text::shell;
 use crate::tools::view::connection::client_security::ClientSecurity;
 use crate::tools::view::connection::client_security::PASSWORD_VARIABLE;
 use crate::tools::view::connection::client_security::PasswordLogin;

@@ -19,7 +19,10 @@ fn a_user_that_openshift_does_not_allow() {
     seen.members.values_mut().for_each(|it| it.pod = None);
     let trouble = refused(OPENSHIFT, &seen);
     let what = "its pod cannot be created: no security context constraint of OpenShift allows it; restricted-v2: .containers[0].runAsUser: Invalid value: 1000: must be in the ranges: [1000650000, 1000659999]; to let OpenShift choose the user, delete the ensemble and create it again, adding your other flags: kubectl zk create zk --run-as-user none -n default";
-    assert_eq!((trouble.what.as_str(), trouble.lasting), (what, true));
+    assert_eq!(
+        (&*trouble.description().shown(), trouble.lasting),
+        (what, true)
+    );
     assert_eq!(trouble.fix.unwrap(), "kubectl zk delete zk --delete-data");
 
     let describe = "kubectl describe statefulset zk-server-1";
@@ -35,7 +38,10 @@ fn a_user_that_openshift_does_not_allow() {
 
     seen.sealed = Fact::Known(true);
     let with_data = refused(OPENSHIFT, &seen);
-    assert!(with_data.what.contains("add-scc-to-user"), "{with_data:?}");
+    assert!(
+        with_data.description().shown().contains("add-scc-to-user"),
+        "{with_data:?}"
+    );
     assert_eq!(with_data.fix.unwrap(), describe, "no data is given up");
 }
 

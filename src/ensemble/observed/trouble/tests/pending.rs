@@ -144,6 +144,6 @@ fn a_short_name_on_cri_o() {
             "{trouble:?}"
         );
         let update = format!("kubectl zk update zk --image {full}");
-        assert_eq!(trouble.fix, Some(update));
+        assert_eq!(trouble.fix.unwrap(), update.as_str());
     }
 }

@@ -53,7 +53,7 @@ fn snapshots_that_cannot_be_read_have_two_causes() {
     let what = "Not able to find valid snapshots in /data/version-2; see its log: if it says Unreasonable length, jute.maxbuffer is too small; otherwise they are damaged";
     check(&snapshots, 0, what, true);
     let fix = trouble(&snapshots, 0).unwrap().fix;
-    assert_eq!(fix.as_deref(), Some("kubectl logs zk-server-1-0"));
+    assert_eq!(fix.unwrap(), "kubectl logs zk-server-1-0");
 }
 
 /// The port is briefly open in each round of the crash loop. A server that runs for longer has
@@ -76,7 +76,7 @@ fn damaged_data_is_replaced() {
     let damaged = member_with_load_error("CRC check failed");
     check(&damaged, 0, "its data is damaged: CRC check failed", true);
     let fix = trouble(&damaged, 0).unwrap().fix;
-    assert_eq!(fix.as_deref(), Some("kubectl zk replace zk --id 1"));
+    assert_eq!(fix.unwrap(), "kubectl zk replace zk --id 1");
 }
 
 /// `replace` would refuse and refer back to `status`.
@@ -111,5 +111,5 @@ fn a_disk_that_is_bound_to_other_nodes() {
     let what = "its pod cannot be scheduled: 0/3 nodes are available: 3 node(s) had volume node affinity conflict";
     check(&bound, 99, what, false);
     let fix = trouble(&bound, 99).unwrap().fix;
-    assert_eq!(fix.as_deref(), Some("kubectl describe pod zk-server-1-0"));
+    assert_eq!(fix.unwrap(), "kubectl describe pod zk-server-1-0");
 }

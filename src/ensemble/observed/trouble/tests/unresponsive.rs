@@ -20,7 +20,7 @@ fn a_silent_server_on_a_node_that_is_not_ready() {
     let what = "no answer in time; node n1 is not ready: Kubelet stopped posting node status";
     check(&member, 0, what, false);
     let fix = trouble(&member, 0).unwrap().fix;
-    assert_eq!(fix.as_deref(), Some("kubectl describe node n1"));
+    assert_eq!(fix.unwrap(), "kubectl describe node n1");
 }
 
 /// Diagnoses the unreachable third server while the leader reports `counted` followers.
@@ -36,7 +36,7 @@ fn diagnose_last_server(counted: u64, change: impl Fn(&mut Member)) -> (String, 
     member.probe = Probe::Unreachable("no answer within 3s".to_owned());
     change(member);
     let trouble = seen.members[&last].trouble(&seen).unwrap();
-    (trouble.what, trouble.fix)
+    (trouble.what, trouble.fix.map(|it| it.unscoped()))
 }
 
 #[test]
@@ -45,7 +45,7 @@ fn the_limit_is_not_lifted_without_a_leader_that_answers() {
         let (mut seen, id) = (fixture::ensemble(3, 3), ServerId::try_from(id).unwrap());
         seen.members.get_mut(&id).unwrap().probe = Probe::UsedUp("used up".to_owned());
         let trouble = seen.members[&id].trouble(&seen).unwrap();
-        trouble.what.contains("maxClientCnxns=0")
+        trouble.description().shown().contains("maxClientCnxns=0")
     };
     assert_eq!([1, 2].map(lifts), [false, true]);
 }
@@ -104,7 +104,7 @@ fn another_container_holds_it_up() {
     check(&held, 1, what, false);
     check(&held, 60, what, true);
     let fix = trouble(&held, 1).unwrap().fix;
-    assert_eq!(fix.as_deref(), Some("kubectl logs zk-server-1-0 -c setup"));
+    assert_eq!(fix.unwrap(), "kubectl logs zk-server-1-0 -c setup");
     let mut looking = member(Pod {
         container: "zookeeper-server-1".to_owned(),
         running: true,
@@ -114,7 +114,7 @@ fn another_container_holds_it_up() {
     looking.probe = Probe::NotServing;
     let fix = trouble(&looking, 1).unwrap().fix;
     let logs = "kubectl logs zk-server-1-0 -c zookeeper-server-1";
-    assert_eq!(fix.as_deref(), Some(logs));
+    assert_eq!(fix.unwrap(), logs);
 }
 
 #[test]
