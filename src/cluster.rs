@@ -12,6 +12,7 @@ pub(crate) mod api_client;
 pub(crate) mod bucket;
 pub(crate) mod change;
 pub(crate) mod fault;
+mod objects;
 pub(crate) mod observe;
 pub(crate) mod server;
 
@@ -204,6 +205,14 @@ impl Cluster {
     /// Returns the timeout for a query to a ZooKeeper server.
     pub fn deadline(&self) -> Duration {
         self.patience.of(ProbeOptions::default().deadline)
+    }
+
+    fn effective_probe_options(&self, probe_options: ProbeOptions) -> ProbeOptions {
+        let deadline = self.patience.of(probe_options.deadline);
+        ProbeOptions {
+            deadline,
+            ..probe_options
+        }
     }
 
     /// Returns the current Unix time in seconds.

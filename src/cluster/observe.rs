@@ -52,6 +52,7 @@ use crate::cluster::observe::security_state::PrefetchedTls;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::Depth;
+use crate::cluster::server::probe_options::LEADER_RECHECK_DELAY;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -65,9 +66,6 @@ use crate::observation::object_lists::ObjectLists;
 use crate::observation::object_summary::Pod;
 use crate::observation::object_summary::Summary;
 use crate::observation::relabelled::with_original_labels;
-
-/// The delay before probing again after seeing two leaders. A hand-off takes about 150 ms.
-const LEADER_RECHECK_DELAY: Duration = Duration::from_millis(400);
 
 /// The maximum number of ensembles diagnosed concurrently.
 const DIAGNOSIS_CONCURRENCY: usize = 16;
@@ -312,14 +310,6 @@ impl Cluster {
         let probe_options = self.effective_probe_options(probe_options);
         let dial = |namespace: &str| self.dial(namespace);
         probe_all(pods, dial, probe_options).await
-    }
-
-    fn effective_probe_options(&self, probe_options: ProbeOptions) -> ProbeOptions {
-        let deadline = self.patience.of(probe_options.deadline);
-        ProbeOptions {
-            deadline,
-            ..probe_options
-        }
     }
 
     /// Probes again if there appear to be two leaders. They count only when seen twice.

@@ -131,16 +131,4 @@ impl Cluster {
         }
         Ok(())
     }
-
-    /// Lists the ensemble's objects of one kind by their instance label.
-    pub(crate) async fn list_of_ensemble<K: Object>(
-        &self,
-        name: &EnsembleName,
-    ) -> Result<Vec<K>, Fault> {
-        let selector = format!("{}={name}", labels::INSTANCE);
-        let mut objects: Vec<K> =
-            lists::list(&self.api(), &ListParams::default().labels(&selector)).await?;
-        objects.retain(|it| name.owns(K::KIND, it.meta().name.as_deref().unwrap_or_default()));
-        Ok(objects)
-    }
 }

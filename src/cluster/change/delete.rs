@@ -186,13 +186,6 @@ impl Cluster {
         Ok(sets.iter().find_map(other))
     }
 
-    /// Lists the ensemble's objects of one kind, without others that have its labels.
-    pub(crate) async fn list_own<K: Object>(&self, name: &EnsembleName) -> Result<Vec<K>, Fault> {
-        let mut objects = lists::list(&self.api::<K>(), &ensemble_selector(name)).await?;
-        objects.retain(|it| name.owns(K::KIND, &it.name_any()));
-        Ok(objects)
-    }
-
     /// Returns the pods, other than the plugin's, that keep each server's claim from being deleted.
     pub(crate) async fn claim_users(
         &self,
@@ -253,12 +246,6 @@ impl Cluster {
             _ => Ok(()),
         }
     }
-}
-
-/// Selects an ensemble's objects by label.
-fn ensemble_selector(name: &EnsembleName) -> ListParams {
-    let (by, manager, instance) = (labels::MANAGED_BY, labels::MANAGER, labels::INSTANCE);
-    ListParams::default().labels(&format!("{by}={manager},{instance}={name}"))
 }
 
 pub(crate) fn owned_object<K: Object>(object: &K, kind: Kind) -> OwnedObject {

@@ -20,6 +20,7 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
+use crate::cluster::objects::ignore_not_found;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
@@ -132,29 +133,6 @@ impl Cluster {
         self.delete_if_exists::<PersistentVolumeClaim>(&claim.name, &params)
             .await
     }
-
-    pub(crate) async fn delete_if_exists<K: Object>(
-        &self,
-        name: &str,
-        params: &DeleteParams,
-    ) -> Result<(), Fault> {
-        let deleted = self.api::<K>().delete(name, params).await;
-        ignore_not_found(deleted.map(drop))
-    }
-
-    /// Leaves an object that merely has this name.
-    pub(crate) async fn delete_if_labelled<K: Object>(
-        &self,
-        name: &str,
-        label: &str,
-    ) -> Result<(), Fault> {
-        let live: Option<K> = self.get(name).await?;
-        if live.is_some_and(|it| it.labels().contains_key(label)) {
-            self.delete_if_exists::<K>(name, &DeleteParams::background())
-                .await?;
-        }
-        Ok(())
-    }
 }
 
 /// Returns delete parameters with UID and resource version preconditions.
@@ -165,12 +143,5 @@ pub(crate) fn delete_preconditions(uid: &str, version: &str) -> DeleteParams {
             resource_version: Some(version.to_owned()),
         }),
         ..DeleteParams::background()
-    }
-}
-
-fn ignore_not_found(result: Result<(), kube::Error>) -> Result<(), Fault> {
-    match result.map_err(Fault::from) {
-        Err(fault) if !fault.is_not_found() => Err(fault),
-        _ => Ok(()),
     }
 }

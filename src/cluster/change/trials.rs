@@ -144,10 +144,4 @@ impl Cluster {
         let found = self.listed::<K>(&name).await?;
         Ok(found.filter(|it| it.owner_references().iter().any(|owner| owner.name == name)))
     }
-
-    /// Reads one object with the right to list its kind.
-    pub(crate) async fn listed<K: Object>(&self, name: &str) -> Result<Option<K>, Fault> {
-        let named = ListParams::default().fields(&format!("metadata.name={name}"));
-        Ok(lists::list(&self.api::<K>(), &named).await?.pop())
-    }
 }

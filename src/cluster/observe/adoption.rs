@@ -104,10 +104,6 @@ impl Cluster {
         })
     }
 
-    pub(crate) fn dynamic_api(&self, resource: &ApiResource) -> Api<DynamicObject> {
-        Api::namespaced_with(self.client.clone(), &self.namespace, resource)
-    }
-
     /// Returns the source's pods that the scheduling gate holds back.
     pub(crate) async fn gated_source_pods(&self, source: &Source) -> Result<Vec<Pod>, Fault> {
         Ok(self
@@ -315,10 +311,6 @@ impl Cluster {
             }
         }))
         .await;
-    }
-
-    pub(crate) async fn list_labelled<K: Object>(&self, selector: &str) -> Result<Vec<K>, Fault> {
-        lists::list(&self.api(), &ListParams::default().labels(selector)).await
     }
 }
 

@@ -77,7 +77,7 @@ impl Cluster {
             return;
         }
         let about = ("StatefulSet", &*workload.name, &*workload.uid);
-        let last = self.last_event(namespace, about, |_| true).await;
+        let last = lists::last_event(&self.client, namespace, about, |_| true).await;
         workload.failed_create = last
             .filter(|event| event.reason.as_deref() == Some("FailedCreate"))
             .and_then(|event| event.message);
@@ -169,13 +169,15 @@ impl Cluster {
                 let message = event.message.as_deref().unwrap_or_default();
                 message.starts_with("Failed to pull image")
             };
-            return self.last_event(namespace, about, failed).await?.message;
+            return lists::last_event(&self.client, namespace, about, failed)
+                .await?
+                .message;
         }
         if !pod.is_container_pending() || !pod.is_overdue(now) || pod.fails_to_pull() {
             return None;
         }
         let of_node = |it: &Event| it.reason.as_deref() != Some("FailedScheduling");
-        let last = self.last_event(namespace, about, of_node).await?;
+        let last = lists::last_event(&self.client, namespace, about, of_node).await?;
         let tells = is_warning(&last) || last.reason.as_deref() == Some("Pulling");
         last.message.filter(|_| tells)
     }
@@ -212,10 +214,14 @@ impl Cluster {
                 Some("Unhealthy" | "BackOff" | "FailedScheduling")
             )
         };
-        let last = self
-            .last_event(&self.namespace, ("Pod", &pod.name, &pod.uid), is_news)
-            .await
-            .filter(|it| is_warning(it) && it.reason.as_deref() != Some("Failed"))?;
+        let last = lists::last_event(
+            &self.client,
+            &self.namespace,
+            ("Pod", &pod.name, &pod.uid),
+            is_news,
+        )
+        .await
+        .filter(|it| is_warning(it) && it.reason.as_deref() != Some("Failed"))?;
         Some(format!("event {}: {}", last.reason?, last.message?))
     }
 
@@ -241,17 +247,8 @@ impl Cluster {
             AUTOSCALER_REASONS.contains(&reason)
         };
         let about = ("Pod", &*pod.name, &*pod.uid);
-        let said = self.last_event(namespace, about, of_scaling).await;
+        let said = lists::last_event(&self.client, namespace, about, of_scaling).await;
         said.is_some_and(|event| event.reason.as_deref() != Some("NotTriggerScaleUp"))
-    }
-
-    async fn last_event(
-        &self,
-        namespace: &str,
-        about: Subject<'_>,
-        wanted: impl Fn(&Event) -> bool,
-    ) -> Option<Event> {
-        lists::last_event(&self.client, namespace, about, wanted).await
     }
 }
 

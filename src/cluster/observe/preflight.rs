@@ -170,16 +170,6 @@ impl Cluster {
             terminating: finder.terminating,
         })
     }
-
-    pub(crate) async fn get<K: Object>(&self, name: &str) -> Result<Option<K>, Fault> {
-        let api = self.api::<K>();
-        Ok(api.get_opt(name).await?)
-    }
-
-    pub(crate) async fn list_all<K: Object>(&self) -> Result<Vec<K>, Fault> {
-        let api = self.api::<K>();
-        lists::list(&api, &ListParams::default()).await
-    }
 }
 
 /// Whether an unfinished scale may not have removed this voter yet, so that the quorum needs it.

@@ -14,11 +14,11 @@ use futures::stream::FuturesUnordered;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::LEADER_RECHECK_DELAY;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::Depth;
+use crate::cluster::server::probe_options::LEADER_RECHECK_DELAY;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;

@@ -2,6 +2,9 @@
 
 use std::time::Duration;
 
+/// The delay before probing again after seeing two leaders. A hand-off takes about 150 ms.
+pub(crate) const LEADER_RECHECK_DELAY: Duration = Duration::from_millis(400);
+
 /// Options for probing servers.
 #[derive(Clone, Copy, Debug)]
 pub struct ProbeOptions {

@@ -11,6 +11,7 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::lists;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::pod_template::SERVER;
@@ -94,7 +95,12 @@ impl Cluster {
     ) -> bool {
         let of_node =
             |it: &Event| !matches!(it.reason.as_deref(), Some("Scheduled" | "FailedScheduling"));
-        let last = self.last_event(namespace, ("Pod", &pod.name, &pod.uid), of_node);
+        let last = lists::last_event(
+            &self.client,
+            namespace,
+            ("Pod", &pod.name, &pod.uid),
+            of_node,
+        );
         let event = last.await.and_then(|it| it.message);
         let status = pod.waiting.iter().map(|(_, message)| message);
         status.chain(&event).any(|it| reference.is_missing_in(it))
