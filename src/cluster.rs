@@ -74,7 +74,8 @@ impl<K> Object for K where
 {
 }
 
-/// A cluster, and the namespace to work in.
+/// A cluster, and the namespace to work in. It reads and writes objects of any kind (`objects`), and
+/// the functions in `server`, `observe` and `change` build on that.
 #[derive(Clone)]
 pub struct Cluster {
     /// The API client.
@@ -165,6 +166,15 @@ impl Cluster {
     #[must_use]
     pub(crate) fn with_lease_mode(self, lease_mode: LeaseMode) -> Self {
         Self { lease_mode, ..self }
+    }
+
+    /// Returns a handle for another namespace.
+    #[must_use]
+    pub(crate) fn in_namespace(&self, namespace: &str) -> Self {
+        Self {
+            namespace: namespace.to_owned(),
+            ..self.clone()
+        }
     }
 
     /// Returns the time to add to `--timeout`. One that the user gave is a hard limit.

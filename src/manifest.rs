@@ -38,7 +38,7 @@ use crate::ensemble::ServerId;
 /// The objects of an ensemble, except for the identity and the seal, which are created once and
 /// never applied.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Objects {
+pub(crate) struct Objects {
     /// The intent.
     pub(crate) intent: ConfigMap,
     /// The disruption budget. It has no spec if the ensemble does without one.

@@ -22,10 +22,21 @@ use crate::adopt::plan::simulate;
 use crate::adopt::workflow::healing::Healing;
 use crate::adopt::workflow::options::ADOPT_NEEDS;
 use crate::adopt::workflow::options::AdoptOptions;
+use crate::cluster::change::apply::create_identity;
+use crate::cluster::change::apply::create_intent;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::annotation;
+use crate::cluster::change::update::remove_old_configs;
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::change::write_desired_state::set_intent;
+use crate::cluster::observe::access_review;
+use crate::cluster::observe::adoption::adopters_of;
 use crate::cluster::observe::adoption::new_servers;
+use crate::cluster::observe::adoption::old_servers;
+use crate::cluster::observe::adoption::owner_exists;
+use crate::cluster::observe::adoption::source_workload;
+use crate::cluster::observe::minimal_pod_observation;
+use crate::cluster::observe::observe;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
@@ -145,10 +156,12 @@ pub(crate) async fn run(
         }
         save_settings(context, options, existing.as_ref(), &ensemble, lease).await?;
         if let Some(logins) = &logins {
-            context
-                .cluster
-                .create_identity(&new_identity(&ensemble, None)?, ApplyOptions::default())
-                .await?;
+            create_identity(
+                context.cluster,
+                &new_identity(&ensemble, None)?,
+                ApplyOptions::default(),
+            )
+            .await?;
             login_secrets::store(context, logins, &ensemble).await?;
         }
         let seen = Box::pin(reconciler::drive(context, options, name, lease, &steps)).await?;
@@ -287,7 +300,7 @@ async fn find_adopter(
     context: &Context<'_>,
     options: &AdoptOptions,
 ) -> Result<Option<Ensemble>, Error> {
-    let mut all = context.cluster.adopters_of(options.source.as_str()).await?;
+    let mut all = adopters_of(context.cluster, options.source.as_str()).await?;
     all.sort_by_key(|it| !it.adoption_record().is_in_progress());
     match (
         all.iter()
@@ -306,12 +319,11 @@ async fn require_permissions(context: &Context<'_>) -> Result<(), Error> {
     let needs = ADOPT_NEEDS
         .iter()
         .filter(|it| it.without == IfDenied::Fails);
-    let allowed = try_join_all(
-        needs
-            .clone()
-            .map(|it| context.cluster.may(it.right, it.group_and_resource(), None)),
-    )
-    .await?;
+    let allowed =
+        try_join_all(needs.clone().map(|it| {
+            access_review::may(context.cluster, it.right, it.group_and_resource(), None)
+        }))
+        .await?;
     let missing: Vec<String> = needs
         .zip(allowed)
         .filter(|(_, is_allowed)| !is_allowed)
@@ -365,8 +377,7 @@ async fn check_resumable(
             ))
     };
     for workload in adoption.source.workloads() {
-        if cluster
-            .source_workload(workload)
+        if source_workload(cluster, workload)
             .await?
             .is_some_and(|it| it["metadata"]["labels"][ADOPTED_BY] != name.as_str())
         {
@@ -391,15 +402,14 @@ async fn remaining_steps(
     ensemble: &Ensemble,
 ) -> Result<Vec<AdoptStep>, Error> {
     let (cluster, adoption) = (context.cluster, ensemble.adoption_record());
-    let new = cluster
-        .observe(&ensemble.name, ProbeOptions::default())
+    let new = observe(cluster, &ensemble.name, ProbeOptions::default())
         .await?
         .as_ref()
         .filter(|it| it.ensemble().is_some_and(|it| it.adoption.is_some()))
         .map(new_servers)
         .unwrap_or_default();
     let state = AdoptionState {
-        old: cluster.old_servers(&adoption.source).await?,
+        old: old_servers(cluster, &adoption.source).await?,
         new,
     };
     let mut steps = simulate::remaining_steps(
@@ -448,10 +458,7 @@ async fn reserve<'a>(
     .await?;
     let intent =
         config_maps::with_announcement(config_maps::intent(ensemble, None), &annotation(&change));
-    context
-        .cluster
-        .create_intent(&intent, ApplyOptions::default())
-        .await?;
+    create_intent(context.cluster, &intent, ApplyOptions::default()).await?;
     Ok(ChangeLease::new(context, &ensemble.name, change, true))
 }
 
@@ -478,7 +485,7 @@ async fn save_settings(
     lease: &ChangeLease<'_>,
 ) -> Result<(), Error> {
     let cluster = context.cluster;
-    let adopters = cluster.adopters_of(options.source.as_str()).await?;
+    let adopters = adopters_of(cluster, options.source.as_str()).await?;
     if let Some(other) = adopters
         .iter()
         .find(|it| it.name != desired.name && it.adoption_record().is_in_progress())
@@ -490,7 +497,7 @@ async fn save_settings(
         let (seen, current) = require_intent(context, &desired.name, "change").await?;
         if existing != Some(&current)
             || !lease.is_held_in(&seen)
-            || cluster.set_intent(&seen, desired, &seen.leaving).await? == Written::Stale
+            || set_intent(cluster, &seen, desired, &seen.leaving).await? == Written::Stale
         {
             return Err(options.refusal("another command has changed its adoption"));
         }
@@ -512,10 +519,7 @@ async fn take_ownership(
         return Ok(());
     };
     if steps.borrow().contains(&AdoptStep::Finish) {
-        context
-            .cluster
-            .remove_old_configs(ensemble, lease.fence_token(&id))
-            .await?;
+        remove_old_configs(context.cluster, ensemble, lease.fence_token(&id)).await?;
     }
     lease.release().await?;
     Box::pin(conclude(context, options, ensemble, steps)).await
@@ -562,7 +566,7 @@ async fn conclude(
     let Some(owner) = &adoption.source.owner else {
         return Ok(());
     };
-    let why = match context.cluster.owner_exists(owner).await {
+    let why = match owner_exists(context.cluster, owner).await {
         Ok(false) => return Ok(()),
         Ok(true) => format!("{owner} still exists"),
         Err(fault) => format!("it is unknown whether {owner} still exists ({fault})"),
@@ -593,7 +597,7 @@ async fn after_failure(
     );
     let adoption = match tokio::time::timeout(
         context.cluster.deadline(),
-        context.cluster.intent(name),
+        minimal_pod_observation::intent(context.cluster, name),
     )
     .await
     {

@@ -31,8 +31,15 @@ use crate::archive::read_error::ReadError;
 use crate::archive::reader::Dataset;
 use crate::archive::reader::Form;
 use crate::archive::reader::Summary;
+use crate::cluster::observe::access_review;
+use crate::cluster::observe::adoption;
+use crate::cluster::observe::minimal_pod_observation;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
+use crate::cluster::observe::third_party::admin_port::admin_port_of;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::quorum_certificate;
+use crate::cluster::server::logins::with_required_login;
 use crate::engine::Context;
 use crate::engine::client_session::credentials_error;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
@@ -81,16 +88,13 @@ impl BackupCapture<'_> {
         // Read the settings before the transfer, so that a missing permission is reported at once.
         let (mut source, adopted) = self.source(false).await;
         let joined = match &adopted {
-            Some(name) => self.context.cluster.joined_server(name).await?,
+            Some(name) => adoption::joined_server(self.context.cluster, name).await?,
             None => None,
         };
         // With only the Role of `backup`, the source is backed up as it was before the adoption.
         if let Some(pod) = joined
             && (source.ensemble.is_some()
-                || self
-                    .context
-                    .cluster
-                    .may("create", ("", "pods/exec"), None)
+                || access_review::may(self.context.cluster, "create", ("", "pods/exec"), None)
                     .await?)
         {
             let timeout = timeout + self.extra_time(&pod);
@@ -123,7 +127,7 @@ impl BackupCapture<'_> {
     pub(crate) async fn predict(&self) -> Result<Manifest, Error> {
         let (mut source, adopted) = self.source(false).await;
         let joined = match &adopted {
-            Some(name) => self.context.cluster.joined_server(name).await?,
+            Some(name) => adoption::joined_server(self.context.cluster, name).await?,
             None => None,
         };
         if joined.is_none() {
@@ -223,8 +227,8 @@ impl BackupCapture<'_> {
             let snapshot_time = seconds(leader.pod.allowance().snapshot);
             let (cluster, security) = (context.cluster, &leader.pod.security);
             let (login, certificate) = futures::try_join!(
-                cluster.with_required_login(Login::default(), &cluster.namespace, security),
-                cluster.quorum_certificate(security)
+                with_required_login(cluster, Login::default(), &cluster.namespace, security),
+                quorum_certificate(cluster, security)
             )
             .map_err(|fault| match security.require_auth {
                 None if fault.is_forbidden() => Error::from(fault).with_other_role("backup"),
@@ -245,7 +249,7 @@ impl BackupCapture<'_> {
             };
             let before = std::mem::replace(&mut refused, why.is_refusal().then_some(leader.id));
             if leader.is_standalone || refused.is_some() && refused == before {
-                let port = Box::pin(cluster.admin_port_of(&cluster.namespace, &leader.pod)).await;
+                let port = Box::pin(admin_port_of(cluster, &cluster.namespace, &leader.pod)).await;
                 let server = server.with_admin_port(port);
                 let says = "the server takes no observer: asking its AdminServer for a snapshot";
                 context.ui.status(says);
@@ -258,7 +262,8 @@ impl BackupCapture<'_> {
                         return Err(admin_server::rate_limit_error(&leader));
                     }
                     Err(also) => {
-                        let intent = Box::pin(cluster.intent(self.name)).await;
+                        let intent =
+                            Box::pin(minimal_pod_observation::intent(cluster, self.name)).await;
                         let is_managed = matches!(intent, Ok((Intent::Known(_), _)));
                         let port = server.admin_port();
                         admin_server::fallback_error(&leader, is_managed, port, &why, also)
@@ -302,7 +307,7 @@ impl BackupCapture<'_> {
     }
 
     async fn leader(&self) -> Result<Leader, Error> {
-        match self.context.cluster.observe_pods(self.name).await? {
+        match observe_pods(self.context.cluster, self.name).await? {
             Some(seen) => find_leader(self.context, &seen).await,
             None => Err(not_found_for_verb(self.context, self.name, self.needs).await),
         }
@@ -347,7 +352,7 @@ impl BackupCapture<'_> {
     /// longer exist.
     async fn settings(&self, from_disk: bool) -> (Option<Ensemble>, Option<String>) {
         let (cluster, name) = (self.context.cluster, self.name);
-        let why = match cluster.intent(name).await {
+        let why = match minimal_pod_observation::intent(cluster, name).await {
             Ok((Intent::Known(it), uid)) => return (Some(*it), uid),
             Ok((Intent::Absent, _)) if !from_disk => return (None, None),
             Ok((Intent::Absent, _)) => {

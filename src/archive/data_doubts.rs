@@ -1,5 +1,7 @@
 //! Asks whether an ensemble's data is in doubt, so that an older copy may be the last good one.
 
+use crate::cluster::observe::data_comparison::compare_data;
+use crate::cluster::observe::observe_any;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
@@ -22,7 +24,7 @@ pub(crate) struct DataDoubts {
 impl DataDoubts {
     /// Observes an ensemble of any origin, for which the Role of `backup` is enough.
     pub(crate) async fn find(context: &Context<'_>, name: &EnsembleName) -> Self {
-        let seen = context.cluster.observe_any(name, ProbeOptions::default());
+        let seen = observe_any(context.cluster, name, ProbeOptions::default());
         let unknown = match Box::pin(seen).await {
             Ok(Some(seen)) => return Box::pin(Self::of(context, seen)).await,
             Ok(None) => None,
@@ -35,7 +37,7 @@ impl DataDoubts {
     }
 
     pub(crate) async fn of(context: &Context<'_>, mut seen: Observed) -> Self {
-        let data = Box::pin(context.cluster.compare_data(&seen, true)).await;
+        let data = Box::pin(compare_data(context.cluster, &seen, true)).await;
         let leader = seen.leader().map(|(it, _)| it.id);
         let mut unknown: Vec<_> = seen.members.keys().copied().collect();
         unknown.retain(|id| {

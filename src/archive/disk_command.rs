@@ -1,5 +1,7 @@
 //! Builds the script that packs a server's files, and the commands with which a user runs it.
 
+use crate::cluster::observe::access_review;
+use crate::cluster::server::running_config::running_config;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Pod;
@@ -16,10 +18,13 @@ const FIND_FILES: &str = r#"$(for f in snapshot log; do find . -path ./proc -pru
 /// Returns the directories of the snapshots and of the logs, if the user may read them in the pod.
 pub(super) async fn data_directories(context: &Context<'_>, pod: &Pod) -> Option<[String; 2]> {
     let cluster = context.cluster;
-    if !cluster.may("create", ("", "pods/exec"), None).await.ok()? {
+    if !access_review::may(cluster, "create", ("", "pods/exec"), None)
+        .await
+        .ok()?
+    {
         return None;
     }
-    let config = Box::pin(cluster.running_config(pod)).await.ok()?;
+    let config = Box::pin(running_config(cluster, pod)).await.ok()?;
     Some(config.data_directories())
 }
 

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
+use crate::cluster::observe::backup_schedule::identity_metadata;
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::CHAIN_KEY;
 use crate::ensemble::certificate::PRIVATE_KEY;
@@ -124,10 +125,7 @@ impl Collected {
 /// Reads the CAs, the passwords and the client certificates of an ensemble.
 pub(crate) async fn collect(cluster: &Cluster, ensemble: &Ensemble) -> Collected {
     let mut collected = Collected::default();
-    match cluster
-        .identity_metadata(&cluster.namespace, &ensemble.name)
-        .await
-    {
+    match identity_metadata(cluster, &cluster.namespace, &ensemble.name).await {
         Ok(identity) => collected.identity = identity,
         Err(fault) => collected.unreadable.push((ensemble.name.identity(), fault)),
     }

@@ -18,7 +18,11 @@ use crate::archive::read_error::ReadError;
 use crate::archive::temp_file::TempFile;
 use crate::archive::timeline::Timeline;
 use crate::archive::timeline::TimelineError;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::cluster::server::access::Access;
+use crate::cluster::server::running_config::running_config;
+use crate::cluster::server::shell::shell;
+use crate::cluster::server::shell::stream_shell;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::ensemble_lookup::servers_with_pods;
@@ -93,7 +97,7 @@ impl ServerLogs {
         context: &Context<'_>,
         name: &EnsembleName,
     ) -> Result<(Observed, Vec<Self>), Error> {
-        let Some(seen) = context.cluster.observe_pods(name).await? else {
+        let Some(seen) = observe_pods(context.cluster, name).await? else {
             return Err(not_found_for_verb(context, name, READ_LOGS_NEEDS).await);
         };
         let ids = servers_with_pods(&seen, &[])?;
@@ -150,16 +154,16 @@ impl ServerLogs {
         let pod = seen.members[&id].pod.clone().unwrap_or_default();
         let directories = match own_directories(seen, id) {
             Some(directories) => directories,
-            None => context
-                .cluster
-                .running_config(&pod)
+            None => running_config(context.cluster, &pod)
                 .await?
                 .data_directories(),
         };
-        let names =
-            context
-                .cluster
-                .shell(&pod, r#"ls "$1/version-2" "$2/version-2""#, &directories);
+        let names = shell(
+            context.cluster,
+            &pod,
+            r#"ls "$1/version-2" "$2/version-2""#,
+            &directories,
+        );
         let names = timeout(STALL_TIMEOUT, names)
             .await
             .map_err(|_| stalled())??;
@@ -242,7 +246,7 @@ impl ServerLogs {
         let script = pack_files_script(&self.directories, names);
         let silence = async { while timeout(STALL_TIMEOUT, activity.notified()).await.is_ok() {} };
         tokio::select! {
-            sent = context.cluster.stream_shell(&self.pod, &script, &[], &mut receive) => sent?,
+            sent = stream_shell(context.cluster, &self.pod, &script, &[], &mut receive) => sent?,
             () = silence => return Err(stalled()),
         }
         let file = written.and_then(|()| file.finish()).map_err(local_error)?;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::change::delete::claim_users;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
@@ -56,7 +57,7 @@ async fn check_ahead(
         .iter()
         .any(|(_, it)| *it == Action::AwaitDiskDeletion)
     {
-        match context.cluster.claim_users(&seen.name).await {
+        match claim_users(context.cluster, &seen.name).await {
             Ok(users) => objects.claim_users = users,
             Err(fault) => context.ui.warning(&format!(
                 "whether other pods use the disks is unknown: {fault}"

@@ -12,6 +12,7 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::with_required_login;
 use crate::engine::Context;
 use crate::engine::stale_servers;
 use crate::ensemble::Member;
@@ -100,11 +101,14 @@ pub(crate) async fn open_any_session(
     // Try unready pods last, because a hung server costs the whole deadline.
     pods.sort_by_key(|(_, pod)| !pod.ready);
     let open = async |pod: &Pod| {
-        let login = context
-            .cluster
-            .with_required_login(login.clone(), &seen.namespace, &pod.security)
-            .await
-            .map_err(credentials_error)?;
+        let login = with_required_login(
+            context.cluster,
+            login.clone(),
+            &seen.namespace,
+            &pod.security,
+        )
+        .await
+        .map_err(credentials_error)?;
         let server = Access::new(&*dial, pod, deadline).with_login(&login);
         Ok(server.session().await)
     };

@@ -1,6 +1,10 @@
 //! Applies cluster-specific defaults to a new ensemble.
 
 use crate::cluster::Fault;
+use crate::cluster::observe::minimal_pod_observation;
+use crate::cluster::observe::preflight::cpu_constraints::cpu_limit_range;
+use crate::cluster::observe::preflight::cpu_constraints::remaining_cpu_quota;
+use crate::cluster::observe::preflight::openshift::assigns_user_ids;
 use crate::engine::Context;
 use crate::engine::policy_detection::with_policy_mode;
 use crate::ensemble::Ensemble;
@@ -32,7 +36,7 @@ pub(crate) async fn with_cluster_defaults(
     if !omitted.user {
         return Ok(ensemble);
     }
-    match context.cluster.assigns_user_ids().await {
+    match assigns_user_ids(context.cluster).await {
         Ok(is_assigned) => {
             ensemble.placement.run_as_user = variable_defaults::user(&ensemble, is_assigned);
         }
@@ -52,7 +56,7 @@ async fn default_cpu_request(
     ensemble: &Ensemble,
 ) -> Result<Option<Quantity>, Error> {
     let (ui, name, usual) = (context.ui, &ensemble.name, default_cpu());
-    match context.cluster.intent(name).await {
+    match minimal_pod_observation::intent(context.cluster, name).await {
         Err(fault) if !fault.is_forbidden() => return Err(fault.into()),
         // `restore` does not need the right to read the intent.
         Ok((Intent::Absent, _)) | Err(_) => {}
@@ -89,8 +93,8 @@ pub(crate) async fn fit_cpu_request(
     context: &Context<'_>,
     ensemble: &Ensemble,
 ) -> Result<Option<Quantity>, Fault> {
-    let range = context.cluster.cpu_limit_range().await?;
-    let quota = context.cluster.remaining_cpu_quota().await?;
+    let range = cpu_limit_range(context.cluster).await?;
+    let quota = remaining_cpu_quota(context.cluster).await?;
     let servers = ensemble.roles().len();
     Ok(cpu_request::default_request(servers, range, quota))
 }

@@ -11,13 +11,17 @@ use futures::join;
 use tokio::time::Instant;
 use tokio::time::timeout;
 
+use crate::cluster::observe::failure_causes::pod_at;
 use crate::cluster::observe::load_sampler::LoadSampler;
+use crate::cluster::observe::third_party::admin_port::admin_port_of;
+use crate::cluster::observe::third_party::disruption_budgets::budgets_of;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::admin_report::access_settings;
 use crate::cluster::server::admin_report::properties;
 use crate::cluster::server::admin_report::report;
 use crate::cluster::server::admin_report::running_max_buffer;
+use crate::cluster::server::disk_usage_and_cleanup;
 use crate::cluster::server::logins::Login;
 use crate::engine::Context;
 use crate::engine::client_session::open_any_session;
@@ -76,7 +80,7 @@ const CONFIRMATION_INTERVAL: Duration = Duration::from_secs(5);
 pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) {
     let pods = seen.members.values_mut().filter_map(|it| it.pod.as_mut());
     let ports = pods.filter(|pod| pod.running).map(async |pod| {
-        pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
+        pod.admin_port = admin_port_of(context.cluster, &seen.namespace, pod).await;
     });
     join_all(ports).await;
     let (open, znodes, mut quotas, admins, managed_by, metrics) = join!(
@@ -188,7 +192,7 @@ pub(super) async fn add_volume_usage(context: &Context<'_>, seen: &mut Observed,
     let all = seen.members.values().map(async |member| {
         let volumes = match member.pod.as_ref().filter(|pod| pod.running) {
             Some(pod) if pod.mounts.is_empty() => Err("it mounts no claim".to_owned()),
-            Some(pod) => context.cluster.volumes(pod).await,
+            Some(pod) => disk_usage_and_cleanup::volumes(context.cluster, pod).await,
             None => Err("it does not run".to_owned()),
         };
         (member.id, volumes)
@@ -214,7 +218,7 @@ async fn with_client_pod_names(
     let crowds = reports.values_mut().map(|it| &mut it.crowd);
     for busiest in crowds.filter(|it| (1..=2 * it.connections).contains(&it.limit)) {
         if let Ok(address) = busiest.address.parse()
-            && let Some(pod) = context.cluster.pod_at(address).await
+            && let Some(pod) = pod_at(context.cluster, address).await
         {
             busiest.address = format!("{address} (pod {pod})");
         }
@@ -359,7 +363,7 @@ async fn third_party_details(
 ) -> Option<(ManagedBy, Fact<Option<String>>)> {
     let managed_by = seen.maker.clone()?;
     let (budgets, properties) = join!(
-        context.cluster.budgets_of(&managed_by),
+        budgets_of(context.cluster, &managed_by),
         query_serving(context, seen, async |server, _| properties(server).await)
     );
     let login = properties.values().find_map(|(_, warning)| warning.clone());

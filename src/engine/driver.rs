@@ -15,7 +15,9 @@ use futures::future::join_all;
 use tokio::time::Instant;
 
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::write_desired_state;
 use crate::cluster::observe::poller::Decided;
+use crate::cluster::observe::watch::watch_pods;
 use crate::engine::Context;
 use crate::engine::assumptions;
 use crate::engine::driver::client_trial::ClientTrial;
@@ -181,7 +183,7 @@ impl<'a> Drive<'a> {
         is_cleared: impl AsyncFn(&Observed, &Step) -> Result<bool, Error>,
     ) -> Result<DriveResult, Error> {
         let state = RefCell::new(DriverState::default());
-        let pace = Pace::with_notifications(self.context.cluster.watch_pods(self.name));
+        let pace = Pace::with_notifications(watch_pods(self.context.cluster, self.name));
         let reconciler = EnsembleReconciler {
             drive: self,
             is_cleared,
@@ -370,7 +372,8 @@ impl<C> EnsembleReconciler<'_, C> {
             && self.recorded.as_ref() != Some(progress)
         {
             let cluster = self.drive.context.cluster;
-            let written = cluster.record_progress(seen, current, progress).await;
+            let written =
+                write_desired_state::record_progress(cluster, seen, current, progress).await;
             if let StepOutcome::Unconfirmed(why) = outcome_of_intent_write(written)? {
                 self.state.borrow_mut().last = why;
                 return Ok(false);

@@ -1,6 +1,12 @@
 //! Finds the ensemble that a verb targets, with the same errors for all verbs.
 
+use crate::cluster::observe::access_review::missing_list_permissions;
+use crate::cluster::observe::check_list_access;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::observe;
+use crate::cluster::observe::observe_all;
+use crate::cluster::observe::third_party::observe_all_third_party;
+use crate::cluster::observe::third_party::observe_third_party;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::leftover_hints;
@@ -31,14 +37,14 @@ pub(crate) async fn require_managed(
     name: &EnsembleName,
     verb: &str,
 ) -> Result<Observed, Error> {
-    let seen = Box::pin(context.cluster.observe(name, ProbeOptions::default())).await?;
+    let seen = Box::pin(observe(context.cluster, name, ProbeOptions::default())).await?;
     let Some(seen) = seen else {
         return Err(
-            match Box::pin(
-                context
-                    .cluster
-                    .observe_third_party(name, ProbeOptions::default()),
-            )
+            match Box::pin(observe_third_party(
+                context.cluster,
+                name,
+                ProbeOptions::default(),
+            ))
             .await?
             {
                 Some(seen) => unmanaged_error::change_error(&seen, verb),
@@ -47,7 +53,7 @@ pub(crate) async fn require_managed(
         );
     };
     match observation_refusal(&seen) {
-        Some(Refusal::Unseen(_)) => context.cluster.check_list_access(name).await?,
+        Some(Refusal::Unseen(_)) => check_list_access(context.cluster, name).await?,
         Some(refusal @ Refusal::Relabelled(_)) => {
             let text = format!("cannot {verb} ensemble {name}: {refusal}");
             let back = seen
@@ -73,7 +79,7 @@ pub(crate) async fn unless_deleted(
     name: &EnsembleName,
     refusal: Error,
 ) -> Error {
-    match Box::pin(context.cluster.observe(name, ProbeOptions::nobody())).await {
+    match Box::pin(observe(context.cluster, name, ProbeOptions::nobody())).await {
         Ok(Some(_)) => refusal,
         Ok(None) => not_found(context, name).await,
         Err(fault) => fault.into(),
@@ -114,16 +120,14 @@ async fn not_found_with(
         namespace: Some(namespace.clone()),
         ..Scope::default()
     };
-    let mut existing = context
-        .cluster
-        .observe_all(&scope, ProbeOptions::nobody())
+    let mut existing = observe_all(context.cluster, &scope, ProbeOptions::nobody())
         .await
         .unwrap_or_default();
-    let others = Box::pin(
-        context
-            .cluster
-            .observe_all_third_party(&scope, ProbeOptions::nobody()),
-    )
+    let others = Box::pin(observe_all_third_party(
+        context.cluster,
+        &scope,
+        ProbeOptions::nobody(),
+    ))
     .await;
     existing.extend(
         others
@@ -131,9 +135,7 @@ async fn not_found_with(
             .into_iter()
             .filter(|it| it.name != *name),
     );
-    let mut missing = context
-        .cluster
-        .missing_list_permissions(&scope)
+    let mut missing = missing_list_permissions(context.cluster, &scope)
         .await
         .unwrap_or_default();
     let all = missing.len();
@@ -225,7 +227,7 @@ pub(crate) async fn require_intent(
 ) -> Result<(Observed, Ensemble), Error> {
     let seen = require_managed(context, name, action).await?;
     let Some(ensemble) = seen.ensemble().cloned() else {
-        context.cluster.check_list_access(name).await?;
+        check_list_access(context.cluster, name).await?;
         let look = command!("kubectl get configmap {} -o yaml", name.intent());
         return Err(Error::new(
             Kind::Refused,

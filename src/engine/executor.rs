@@ -12,8 +12,26 @@ use tokio::time::Instant;
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::disk_move::mark_new_disks;
+use crate::cluster::change::lease_and_fencing::check_optional_fence;
+use crate::cluster::change::pod_and_claim_deletion;
+use crate::cluster::change::pod_and_claim_deletion::delete_claim;
+use crate::cluster::change::pod_and_claim_deletion::delete_pod;
+use crate::cluster::change::pod_and_claim_deletion::mark_templates;
+use crate::cluster::change::server_creation_and_removal::leftover_objects;
+use crate::cluster::change::server_creation_and_removal::remove_all;
+use crate::cluster::change::server_creation_and_removal::set_budget;
+use crate::cluster::change::server_creation_and_removal::start_servers;
+use crate::cluster::change::server_creation_and_removal::stateful_sets_of;
+use crate::cluster::change::service_ip_config_map::write_addresses;
+use crate::cluster::change::update;
 use crate::cluster::change::update::UpdateOutcome;
+use crate::cluster::change::update::apply_changed;
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::change::write_desired_state::set_intent;
+use crate::cluster::change::write_desired_state::write_desired;
+use crate::cluster::observe;
+use crate::cluster::observe::scope_of;
 use crate::engine::Context;
 use crate::engine::assumptions;
 use crate::engine::quorum_wait;
@@ -67,7 +85,7 @@ pub(crate) async fn perform(
     // Check the lease after reading the objects to be changed: a later command writes to those
     // first.
     if let StepOutcome::Unconfirmed(why) =
-        outcome_of(cluster.check_optional_fence(apply_options.held).await)?
+        outcome_of(check_optional_fence(cluster, apply_options.held).await)?
     {
         return Ok(StepOutcome::Unconfirmed(why));
     }
@@ -77,13 +95,13 @@ pub(crate) async fn perform(
             .await
             .map(|_| StepOutcome::Done),
         Step::Intend { .. } => {
-            outcome_of_intent_write(cluster.set_intent(seen, desired, &seen.leaving).await)
+            outcome_of_intent_write(set_intent(cluster, seen, desired, &seen.leaving).await)
         }
         Step::Budget { servers } => {
-            outcome_of(cluster.set_budget(desired, *servers, apply_options).await)
+            outcome_of(set_budget(cluster, desired, *servers, apply_options).await)
         }
         Step::Start { servers } => {
-            outcome_of(cluster.start_servers(desired, servers, apply_options).await)
+            outcome_of(start_servers(cluster, desired, servers, apply_options).await)
         }
         Step::Reconfigure {
             join,
@@ -119,11 +137,11 @@ pub(crate) async fn perform(
             outcome_of(restart(cluster, seen, *server, *serves).await)
         }
         Step::WriteIntent { desired, .. } => {
-            outcome_of_intent_write(cluster.write_desired(seen, desired).await)
+            outcome_of_intent_write(write_desired(cluster, seen, desired).await)
         }
         Step::Apply { objects, .. } => {
             let desired = &seen.with_surplus_servers(desired);
-            match cluster.apply_changed(desired, objects, apply_options).await {
+            match apply_changed(cluster, desired, objects, apply_options).await {
                 Ok(UpdateOutcome::Deleting(set)) => {
                     let why = format!("{set} is deleted first, and then recreated");
                     Ok(StepOutcome::Unconfirmed(why))
@@ -150,7 +168,7 @@ async fn grow_disks(
     size: &str,
 ) -> Result<StepOutcome, Error> {
     let verb = seen.change.as_ref().map(|it| it.aim.verb);
-    match outcome_of(context.cluster.grow_disks(&seen.name, servers, size).await) {
+    match outcome_of(update::grow_disks(context.cluster, &seen.name, servers, size).await) {
         Err(error) if verb == Some(Operation::Replace) => {
             context
                 .ui
@@ -167,11 +185,11 @@ async fn stop_servers(
     desired: &Ensemble,
     servers: &BTreeSet<ServerId>,
 ) -> Result<StepOutcome, Error> {
-    let sets = match cluster.stateful_sets_of(&seen.name, servers).await {
+    let sets = match stateful_sets_of(cluster, &seen.name, servers).await {
         Ok(sets) => sets,
         Err(fault) => return outcome_of(Err(fault)),
     };
-    let recorded = outcome_of_intent_write(cluster.set_intent(seen, desired, servers).await)?;
+    let recorded = outcome_of_intent_write(set_intent(cluster, seen, desired, servers).await)?;
     let StepOutcome::Done = recorded else {
         return Ok(recorded);
     };
@@ -180,12 +198,12 @@ async fn stop_servers(
         .filter_map(|id| unfinished::stranded_pod(seen, *id))
     {
         // Without the permission, the pod still disappears when its node is deleted.
-        if let Err(fault) = cluster.delete_pod(pod, Some(0)).await {
+        if let Err(fault) = delete_pod(cluster, pod, Some(0)).await {
             let why = format!("pod {} is on a lost node: {fault}", pod.name);
             return Ok(StepOutcome::Unconfirmed(why));
         }
     }
-    outcome_of(cluster.remove_all(&sets).await)
+    outcome_of(remove_all(cluster, &sets).await)
 }
 
 async fn remove_leftovers(
@@ -198,28 +216,27 @@ async fn remove_leftovers(
 ) -> Result<StepOutcome, Error> {
     // List the objects before comparing the intent, because a newer intent may need them
     // again.
-    let remains = match cluster.leftover_objects(&seen.name, services, disks).await {
+    let remains = match leftover_objects(cluster, &seen.name, services, disks).await {
         Ok(remains) => remains,
         Err(fault) => return outcome_of(Err(fault)),
     };
-    let same = outcome_of_intent_write(cluster.set_intent(seen, desired, &seen.leaving).await)?;
+    let same = outcome_of_intent_write(set_intent(cluster, seen, desired, &seen.leaving).await)?;
     let StepOutcome::Done = same else {
         return Ok(same);
     };
-    let gone = outcome_of(cluster.remove_all(&remains).await)?;
+    let gone = outcome_of(remove_all(cluster, &remains).await)?;
     let StepOutcome::Done = gone else {
         return Ok(gone);
     };
     let written = outcome_of(
-        cluster
-            .write_addresses(desired, apply_options)
+        write_addresses(cluster, desired, apply_options)
             .await
             .map(drop),
     )?;
     let StepOutcome::Done = written else {
         return Ok(written);
     };
-    let set = cluster.set_intent(seen, desired, &[].into()).await;
+    let set = set_intent(cluster, seen, desired, &[].into()).await;
     wait_for_claim_deletion(cluster, seen, disks).await;
     outcome_of_intent_write(set)
 }
@@ -228,9 +245,7 @@ async fn remove_leftovers(
 /// pod uses it. If that takes longer, the next observation finds it again.
 async fn wait_for_claim_deletion(cluster: &Cluster, seen: &Observed, disks: &BTreeSet<ServerId>) {
     let gone = || async {
-        let left = cluster
-            .leftover_objects(&seen.name, &[].into(), disks)
-            .await?;
+        let left = leftover_objects(cluster, &seen.name, &[].into(), disks).await?;
         Ok::<_, Error>(left.iter().all(|disk| !disk.going).then_some(()))
     };
     poll::within(Duration::from_secs(10), gone).await.ok();
@@ -243,8 +258,7 @@ async fn rewrite_addresses(
     apply_options: ApplyOptions<'_>,
 ) -> Result<(), Fault> {
     match (&seen.addresses, seen.ensemble()) {
-        (Fact::Known(Some(_)), Some(ensemble)) => cluster
-            .write_addresses(ensemble, apply_options)
+        (Fact::Known(Some(_)), Some(ensemble)) => write_addresses(cluster, ensemble, apply_options)
             .await
             .map(drop),
         _ => Ok(()),
@@ -260,7 +274,7 @@ async fn mark_for_restart(
 ) -> Result<(), Fault> {
     let announced = seen.change.as_ref().and_then(|change| change.mark.clone());
     let mark = announced.unwrap_or_else(|| Timestamp::now().to_string());
-    cluster.mark_templates(&seen.name, servers, &mark).await
+    mark_templates(cluster, &seen.name, servers, &mark).await
 }
 
 /// Restarts exactly the observed pod, by eviction if it is serving and ready. An unready pod
@@ -276,9 +290,9 @@ async fn restart(
         return Ok(());
     };
     match serves {
-        true if pod.ready => cluster.evict(pod).await,
-        true => cluster.delete_pod(pod, None).await,
-        false => cluster.delete_pod(pod, Some(DOWN_GRACE_SECONDS)).await,
+        true if pod.ready => pod_and_claim_deletion::evict(cluster, pod).await,
+        true => delete_pod(cluster, pod, None).await,
+        false => delete_pod(cluster, pod, Some(DOWN_GRACE_SECONDS)).await,
     }
 }
 
@@ -298,25 +312,25 @@ async fn delete_disk_and_pod(
         .as_ref()
         .is_some_and(|it| it.aim.replaces_disks())
     {
-        cluster.mark_new_disks(seen, id).await?;
+        mark_new_disks(cluster, seen, id).await?;
     }
     if let Some(claim) = member
         .claim
         .as_ref()
         .filter(|it| it.name == seen.name.claim(id))
     {
-        cluster.delete_claim(claim).await?;
+        delete_claim(cluster, claim).await?;
     }
     let Some(pod) = &member.pod else {
         return Ok(());
     };
-    match cluster.delete_pod(pod, force.then_some(0)).await {
+    match delete_pod(cluster, pod, force.then_some(0)).await {
         // The scheduler writes to a pending pod as soon as its claim is deleted.
         Err(fault) if fault.is_stale() && pod.node.is_none() => {
-            let pods = cluster.pods(&cluster.scope_of(&seen.name)).await?;
+            let pods = observe::pods(cluster, &scope_of(cluster, &seen.name)).await?;
             let mut pods = pods.iter().map(|it| &it.fact.facts);
             let pending = pods.find(|it| it.uid == pod.uid && !it.running);
-            cluster.delete_pod(pending.ok_or(fault)?, None).await
+            delete_pod(cluster, pending.ok_or(fault)?, None).await
         }
         result => result,
     }

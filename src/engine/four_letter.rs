@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::cluster::Unreachable;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::ensemble::Member;
@@ -152,7 +153,7 @@ impl FourLetterClient<'_> {
         if self.seen.is_third_party() || pod.and_then(Pod::owner_ref) != Some(ours) {
             return "add the word to 4lw.commands.whitelist in zoo.cfg".into();
         }
-        let words = match self.context.cluster.intent(name).await {
+        let words = match minimal_pod_observation::intent(self.context.cluster, name).await {
             Ok((Intent::Known(ensemble), _)) => ensemble.effective_config().remove(WHITELIST),
             _ => None,
         };

@@ -10,9 +10,16 @@ use tokio::time::Instant;
 
 use crate::cluster::Fault;
 use crate::cluster::LeaseMode;
+use crate::cluster::change::lease_and_fencing;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::lease_and_fencing::check_fence;
+use crate::cluster::change::lease_and_fencing::current_user;
+use crate::cluster::change::lease_and_fencing::has_ended;
+use crate::cluster::change::lease_and_fencing::replace_announced;
+use crate::cluster::change::secret_writes::fence_secret;
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::observe::observe;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::assumptions;
@@ -98,7 +105,7 @@ pub(crate) async fn acquire<'a>(
     {
         let id = lease.id();
         for secret in [name.user_secret(&preempted.user), name.identity()] {
-            let fence = || async { context.cluster.fence_secret(&secret, &id).await.map(Some) };
+            let fence = || async { fence_secret(context.cluster, &secret, &id).await.map(Some) };
             lease.abandon_on_error(retry_transient(fence)).await?;
         }
     }
@@ -152,9 +159,7 @@ async fn announce(
         },
     };
     let before = seen.change;
-    let set = context
-        .cluster
-        .announce(name, before.as_ref(), Some(&change));
+    let set = lease_and_fencing::announce(context.cluster, name, before.as_ref(), Some(&change));
     Ok(match set.await {
         Ok(Written::Done) => Ok(Some(Acquisition { change, before })),
         Ok(Written::Stale) => Ok(None),
@@ -168,8 +173,10 @@ async fn observe_change(
     name: &EnsembleName,
 ) -> Result<Option<Observed>, Fault> {
     let cluster = context.cluster;
-    match cluster.observe(name, ProbeOptions::nobody()).await? {
-        Some(seen) if seen.change.is_some() => cluster.observe(name, ProbeOptions::default()).await,
+    match observe(cluster, name, ProbeOptions::nobody()).await? {
+        Some(seen) if seen.change.is_some() => {
+            observe(cluster, name, ProbeOptions::default()).await
+        }
         seen => Ok(seen),
     }
 }
@@ -232,7 +239,7 @@ pub(crate) async fn announcement_for(
             .and_then(|it| it.seeded.clone()),
         mark: (goal.verb == Operation::Restart).then(|| Timestamp::now().to_string()),
         suspended: suspended.map(abandoned).transpose()?.map(Box::new),
-        by: context.cluster.current_user().await,
+        by: current_user(context.cluster).await,
         left: false,
         continued: false,
     })
@@ -256,7 +263,7 @@ pub(crate) async fn preempted_error(
     name: &EnsembleName,
     what: &str,
 ) -> Error {
-    let announced = match context.cluster.announced(name).await {
+    let announced = match lease_and_fencing::announced(context.cluster, name).await {
         Err(fault) if fault.is_not_found() => return deleted_error(name),
         Err(fault) => return fault.into(),
         Ok(announced) => announced,
@@ -338,12 +345,10 @@ impl<'a> ChangeLease<'a> {
             seen: cluster.now(),
             ..next
         };
-        while cluster
-            .replace_announced(self.fence_token(&id), |_| Some(next.clone()))
-            .await?
+        while replace_announced(cluster, self.fence_token(&id), |_| Some(next.clone())).await?
             != Some(Written::Done)
         {
-            cluster.check_fence(self.fence_token(&id)).await?;
+            check_fence(cluster, self.fence_token(&id)).await?;
         }
         self.change.replace(next);
         Ok(())
@@ -364,8 +369,12 @@ impl<'a> ChangeLease<'a> {
     /// change conflict.
     pub(crate) async fn fence(&self, scope: FenceScope) -> Result<(), Error> {
         let (id, cluster) = (self.id(), self.context.cluster);
-        retry_transient(|| async { cluster.fence(self.fence_token(&id), scope).await.map(Some) })
-            .await
+        retry_transient(|| async {
+            lease_and_fencing::fence(cluster, self.fence_token(&id), scope)
+                .await
+                .map(Some)
+        })
+        .await
     }
 
     /// Records that the ensemble may be modified from now on.
@@ -386,19 +395,13 @@ impl<'a> ChangeLease<'a> {
             return self.is_held_in(seen);
         }
         let id = self.id();
-        !self
-            .context
-            .cluster
-            .has_ended(Some(self.fence_token(&id)))
-            .await
+        !has_ended(self.context.cluster, Some(self.fence_token(&id))).await
     }
 
     /// Returns true if the API server confirms that the lease is still held.
     pub(crate) async fn is_held(&self) -> bool {
         let id = self.id();
-        self.context
-            .cluster
-            .check_fence(self.fence_token(&id))
+        check_fence(self.context.cluster, self.fence_token(&id))
             .await
             .is_ok()
     }
@@ -421,11 +424,13 @@ impl<'a> ChangeLease<'a> {
             left: false,
             ..existing.clone()
         };
-        let _ = self
-            .context
-            .cluster
-            .announce(self.name, Some(existing), Some(&change))
-            .await;
+        let _ = lease_and_fencing::announce(
+            self.context.cluster,
+            self.name,
+            Some(existing),
+            Some(&change),
+        )
+        .await;
     }
 
     /// Renews the lease while `work` runs, and cancels `work` if the lease is lost.
@@ -444,9 +449,7 @@ impl<'a> ChangeLease<'a> {
         let lost = async {
             loop {
                 tokio::time::sleep(Duration::from_secs(RENEW_SECONDS.unsigned_abs())).await;
-                let renewal = cluster
-                    .replace_announced(self.fence_token(&id), renewed)
-                    .await;
+                let renewal = replace_announced(cluster, self.fence_token(&id), renewed).await;
                 if renewal.map_or_else(|fault| fault.is_not_found(), |it| it.is_none()) {
                     break;
                 }
@@ -525,7 +528,7 @@ impl<'a> ChangeLease<'a> {
     ) -> Result<Option<()>, Fault> {
         let id = self.id();
         let cluster = self.context.cluster;
-        match cluster.replace_announced(self.fence_token(&id), by).await {
+        match replace_announced(cluster, self.fence_token(&id), by).await {
             Ok(None | Some(Written::Done)) => Ok(Some(())),
             Ok(Some(Written::Stale)) => Ok(None),
             Err(fault) if fault.is_not_found() => Ok(Some(())),

@@ -6,6 +6,9 @@ use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 
+use crate::cluster::change::restore_disk::has_helper_pod;
+use crate::cluster::observe::persistent_volumes::is_namespace_missing;
+use crate::cluster::observe::persistent_volumes::server_volumes;
 use crate::cluster::observe::preflight::known_identity;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
@@ -97,7 +100,7 @@ async fn release_commands(
         .iter()
         .filter_map(|it| it.spec.as_ref()?.volume_name.as_deref())
         .collect();
-    if volumes.is_empty() || !context.cluster.has_helper_pod(name).await {
+    if volumes.is_empty() || !has_helper_pod(context.cluster, name).await {
         return Vec::new();
     }
     let delete = command!("kubectl delete pod {}", name.restore_pod());
@@ -113,11 +116,11 @@ pub(crate) async fn retained_volume_hints(
     name: &EnsembleName,
 ) -> Option<Vec<Text>> {
     let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
-    let volumes = cluster.server_volumes(namespace, name).await.ok()?;
+    let volumes = server_volumes(cluster, namespace, name).await.ok()?;
     let remains = Remains::of(&volumes)?;
     Some(
         remains
-            .next_step(name, namespace, cluster.is_namespace_missing().await)
+            .next_step(name, namespace, is_namespace_missing(cluster).await)
             .hints(),
     )
 }

@@ -1,6 +1,8 @@
 //! Finds the ensemble that a pod or a StatefulSet belongs to.
 
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::observe_all;
+use crate::cluster::observe::third_party::observe_all_third_party;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
@@ -90,12 +92,16 @@ async fn ensemble_of(context: &Context<'_>, kind: &str, name: &str) -> Result<En
         namespace: Some(cluster.namespace.clone()),
         ..Scope::default()
     };
-    let labelled = Box::pin(cluster.observe_all(&scope, ProbeOptions::nobody())).await?;
+    let labelled = Box::pin(observe_all(cluster, &scope, ProbeOptions::nobody())).await?;
     if let Some(ensemble) = owner(&labelled) {
         return Ok(ensemble);
     }
-    let third_party =
-        Box::pin(cluster.observe_all_third_party(&scope, ProbeOptions::nobody())).await?;
+    let third_party = Box::pin(observe_all_third_party(
+        cluster,
+        &scope,
+        ProbeOptions::nobody(),
+    ))
+    .await?;
     let ensemble = owner(&third_party).ok_or_else(|| {
         Error::new(
             Kind::NotFound,

@@ -11,15 +11,47 @@ use tokio::sync::oneshot;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe;
+use crate::cluster::observe::adoption::add_old_members;
+use crate::cluster::observe::backup_schedule;
+use crate::cluster::observe::backup_schedule::add_schedule_access;
+use crate::cluster::observe::backup_schedule::cron_job_of;
 use crate::cluster::observe::backup_schedule::runs_of;
+use crate::cluster::observe::copied_namespace::add_leftovers;
+use crate::cluster::observe::data_comparison::compare_data;
+use crate::cluster::observe::evictions::evictions;
+use crate::cluster::observe::failure_causes::incidents::add_incidents;
+use crate::cluster::observe::failure_causes::log_exceptions::add_exceptions;
+use crate::cluster::observe::failure_causes::rejected_secrets::add_rejected_secrets;
+use crate::cluster::observe::identity_secret;
 use crate::cluster::observe::identity_secret::FetchedIdentity;
 use crate::cluster::observe::identity_secret::UneditedIdentities;
+use crate::cluster::observe::identity_secret::add_restricted_facts;
+use crate::cluster::observe::inheritance;
 use crate::cluster::observe::inheritance::Heirs;
+use crate::cluster::observe::inheritance::add_inheritances;
+use crate::cluster::observe::inheritance::heirs_in;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::node_candidates::add_node_candidates;
+use crate::cluster::observe::observe_and_prefetch_tls;
 use crate::cluster::observe::placement::NodeLabels;
+use crate::cluster::observe::placement::bound_disks;
+use crate::cluster::observe::placement::can_expand_disks;
+use crate::cluster::observe::placement::node_labels;
 use crate::cluster::observe::placement::zones;
+use crate::cluster::observe::preflight::network_policies;
+use crate::cluster::observe::preflight::network_policies::add_policies;
+use crate::cluster::observe::rejected_clients;
+use crate::cluster::observe::scope_of;
 use crate::cluster::observe::security_state::PrefetchedTls;
+use crate::cluster::observe::security_state::security_state;
+use crate::cluster::observe::stalled_leader::add_stalled;
+use crate::cluster::observe::stalled_learners::stalled_learners;
+use crate::cluster::observe::third_party::disks::add_data_directories;
+use crate::cluster::observe::third_party::disks::add_third_party_disks;
+use crate::cluster::observe::third_party::observe_all_third_party;
 use crate::cluster::observe::user_logins::Logins;
+use crate::cluster::observe::user_logins::add_users;
 use crate::cluster::server::probe_options::Depth as ProbeDepth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -102,10 +134,11 @@ pub(crate) async fn observe_and_share(
     basic: Option<oneshot::Sender<Observed>>,
 ) -> Result<Observed, Error> {
     let cluster = context.cluster;
-    let backups = (depth >= Depth::Diagnostics).then(|| cluster.backups(&cluster.namespace, name));
+    let backups = (depth >= Depth::Diagnostics)
+        .then(|| backup_schedule::backups(cluster, &cluster.namespace, name));
     let (seen, identity, backups, around) = join!(
         Box::pin(servers_and_nodes(cluster, name, depth)),
-        cluster.identity(&cluster.namespace, name),
+        identity_secret::identity(cluster, &cluster.namespace, name),
         OptionFuture::from(backups),
         Box::pin(surroundings(cluster, depth))
     );
@@ -124,7 +157,7 @@ pub(crate) async fn observe_and_share(
     let nodes = async {
         match nodes {
             Some(nodes) => nodes,
-            None => cluster.node_labels(&names).await,
+            None => node_labels(cluster, &names).await,
         }
     };
     let filled = Box::pin(inspect(
@@ -144,7 +177,7 @@ pub(crate) async fn observe_and_share(
 async fn surroundings(cluster: &Cluster, depth: Depth) -> Surroundings {
     let policies = (depth >= Depth::Status).then(|| Box::pin(cluster.list_all()));
     let policies = OptionFuture::from(policies).await.and_then(Result::ok);
-    (policies, cluster.heirs().await)
+    (policies, inheritance::heirs(cluster).await)
 }
 
 /// `None` if the servers' pods lack the ensemble's label, so that their nodes were not known in time.
@@ -156,7 +189,7 @@ async fn servers_and_nodes(
     name: &EnsembleName,
     depth: Depth,
 ) -> Result<Option<(Observed, Option<PrefetchedTls>, PrefetchedNodes)>, Fault> {
-    let pods = cluster.pods(&cluster.scope_of(name)).await?;
+    let pods = observe::pods(cluster, &scope_of(cluster, name)).await?;
     // The comparison of the digests needs the metrics, and would otherwise connect again.
     let depth = if pods.is_empty() {
         depth
@@ -168,8 +201,8 @@ async fn servers_and_nodes(
         .filter_map(|it| it.fact.facts.node.clone())
         .collect();
     let (found, nodes) = join!(
-        cluster.observe_and_prefetch_tls(name, pods, depth.probe_options()),
-        cluster.node_labels(&names)
+        observe_and_prefetch_tls(cluster, name, pods, depth.probe_options()),
+        node_labels(cluster, &names)
     );
     let (seen, tls) = found?;
     Ok(seen.map(|seen| {
@@ -185,11 +218,16 @@ pub(crate) async fn observe_all(
     depth: Depth,
 ) -> Result<Vec<Observed>, Error> {
     let cluster = context.cluster;
-    let around = Box::pin(async { (cluster.policies(scope).await, cluster.heirs_in(scope).await) });
+    let around = Box::pin(async {
+        (
+            network_policies::policies(cluster, scope).await,
+            heirs_in(cluster, scope).await,
+        )
+    });
     let (all, third_party, identities, around) = join!(
-        cluster.observe_all(scope, depth.probe_options()),
-        cluster.observe_all_third_party(scope, depth.probe_options()),
-        cluster.identities(scope),
+        observe::observe_all(cluster, scope, depth.probe_options()),
+        observe_all_third_party(cluster, scope, depth.probe_options()),
+        identity_secret::identities(cluster, scope),
         around
     );
     let mut all = all?;
@@ -215,9 +253,7 @@ pub(crate) async fn add_details(context: &Context<'_>, seen: &mut Observed, dept
 
 /// Observes the load of the servers as `check` does, without the objects around them.
 pub(crate) async fn observe_load(context: &Context<'_>, name: &EnsembleName) -> Option<Observed> {
-    let found = context
-        .cluster
-        .observe(name, Depth::Diagnostics.probe_options());
+    let found = observe::observe(context.cluster, name, Depth::Diagnostics.probe_options());
     let mut seen = Box::pin(found).await.ok()??;
     Box::pin(add_diagnostics(context, &mut seen)).await;
     Some(seen)
@@ -233,9 +269,15 @@ async fn inspect(
 ) {
     let cluster = context.cluster;
     if let Some(policies) = policies {
-        Box::pin(cluster.add_policies(all, policies)).await;
+        Box::pin(add_policies(cluster, all, policies)).await;
     }
-    Box::pin(cluster.add_inheritances(all, &heirs, depth >= Depth::Diagnostics)).await;
+    Box::pin(add_inheritances(
+        cluster,
+        all,
+        &heirs,
+        depth >= Depth::Diagnostics,
+    ))
+    .await;
     let tls = match &prefetched {
         Prefetched::Named { identity, tls, .. } => {
             for seen in all.iter_mut().filter(|it| !it.is_third_party()) {
@@ -244,11 +286,11 @@ async fn inspect(
             tls.as_deref()
         }
         Prefetched::Listed(identities) => {
-            cluster.add_restricted_facts(all, identities.as_ref()).await;
+            add_restricted_facts(cluster, all, identities.as_ref()).await;
             None
         }
     };
-    cluster.add_stalled(all).await;
+    add_stalled(cluster, all).await;
     // In a list, the digests would cost another connection to every follower.
     let is_single = all.len() == 1;
     let each = |seen| Box::pin(add_server_details(cluster, seen, depth, tls, is_single));
@@ -256,15 +298,15 @@ async fn inspect(
         .for_each_concurrent(CONCURRENCY, each)
         .await;
     if depth >= Depth::Status {
-        cluster.add_exceptions(all).await;
+        add_exceptions(cluster, all).await;
     }
     if let (Prefetched::Named { backups, .. }, [seen]) = (prefetched, &mut *all) {
         if !seen.is_third_party() {
             if seen.has_backup_schedule() {
-                let job = cluster.cron_job_of(seen, EnsembleName::backup_job).await;
+                let job = cron_job_of(cluster, seen, EnsembleName::backup_job).await;
                 seen.inspection.backups = runs_of(seen, job);
             }
-            seen.inspection.evictions = Box::pin(cluster.evictions(seen)).await;
+            seen.inspection.evictions = Box::pin(evictions(cluster, seen)).await;
         }
         if let Some(backups) = backups {
             seen.inspection.backups = backups;
@@ -274,38 +316,38 @@ async fn inspect(
         if depth < Depth::Status {
             seen.inspection.backups = Fact::Unknown;
         } else {
-            Box::pin(cluster.add_leftovers(seen)).await;
+            Box::pin(add_leftovers(cluster, seen)).await;
         }
         if depth >= Depth::Diagnostics {
             Box::pin(add_diagnostics(context, seen)).await;
-            Box::pin(cluster.add_schedule_access(seen)).await;
+            Box::pin(add_schedule_access(cluster, seen)).await;
             if !seen.is_managed() {
-                Box::pin(cluster.add_data_directories(seen)).await;
+                Box::pin(add_data_directories(cluster, seen)).await;
             }
             if seen.is_third_party() {
-                Box::pin(cluster.add_third_party_disks(seen)).await;
+                Box::pin(add_third_party_disks(cluster, seen)).await;
             }
         }
         let has_advice = seen.is_managed() && seen.namespace == cluster.namespace;
         if depth >= Depth::Diagnostics || depth >= Depth::Status && has_advice && seen.is_electing()
         {
-            Box::pin(cluster.add_incidents(seen)).await;
+            Box::pin(add_incidents(cluster, seen)).await;
         }
         if let Depth::Volumes { always } = depth {
             add_volume_usage(context, seen, always).await;
         }
         if has_advice {
-            Box::pin(cluster.add_node_candidates(seen)).await;
+            Box::pin(add_node_candidates(cluster, seen)).await;
         }
         if has_advice && depth >= Depth::Diagnostics && !crowded_nodes(seen).is_empty() {
-            seen.inspection.bound_disks = Some(Box::pin(cluster.bound_disks(seen)).await);
+            seen.inspection.bound_disks = Some(Box::pin(bound_disks(cluster, seen)).await);
         }
         let mut causes = seen.members.values().filter_map(|it| it.root_cause(seen));
         if has_advice && causes.any(|it| it == RootCause::FullDisk)
             || disk_forecast::needs_larger_disks(seen)
             || seen.inspection.volumes.is_some()
         {
-            seen.inspection.can_expand_disks = Box::pin(cluster.can_expand_disks(seen)).await;
+            seen.inspection.can_expand_disks = Box::pin(can_expand_disks(cluster, seen)).await;
         }
     }
 }
@@ -323,15 +365,16 @@ async fn add_server_details(
     } else {
         Logins::All
     };
-    Box::pin(cluster.add_users(seen, logins)).await;
+    Box::pin(add_users(cluster, seen, logins)).await;
     Box::pin(pod_references::add_to(cluster, seen)).await;
-    Box::pin(cluster.add_old_members(seen)).await;
+    Box::pin(add_old_members(cluster, seen)).await;
     let daily_job = (depth >= Depth::Status && seen.applied_record().is_some())
-        .then(|| Box::pin(cluster.cron_job_of(seen, EnsembleName::apply_job)));
-    let rejections = (depth >= Depth::Diagnostics).then(|| Box::pin(cluster.rejections(seen)));
+        .then(|| Box::pin(cron_job_of(cluster, seen, EnsembleName::apply_job)));
+    let rejections = (depth >= Depth::Diagnostics)
+        .then(|| Box::pin(rejected_clients::rejections(cluster, seen)));
     let (data, stalled, daily_job, rejections) = join!(
-        Box::pin(cluster.compare_data(seen, is_single && seen.is_managed())),
-        Box::pin(cluster.stalled_learners(seen)),
+        Box::pin(compare_data(cluster, seen, is_single && seen.is_managed())),
+        Box::pin(stalled_learners(cluster, seen)),
         OptionFuture::from(daily_job),
         OptionFuture::from(rejections)
     );
@@ -349,12 +392,17 @@ async fn add_server_details(
         || seen
             .ensemble()
             .is_some_and(|it| it.security.has_client_credentials());
-    let state = is_wanted.then(|| Box::pin(cluster.security_state(seen, is_thorough, tls)));
+    let state = is_wanted.then(|| Box::pin(security_state(cluster, seen, is_thorough, tls)));
     let state = OptionFuture::from(state).await.flatten();
     if state.is_some() {
         seen.inspection.security = state;
     }
     if depth >= Depth::Status {
-        Box::pin(cluster.add_rejected_secrets(seen, depth >= Depth::Diagnostics)).await;
+        Box::pin(add_rejected_secrets(
+            cluster,
+            seen,
+            depth >= Depth::Diagnostics,
+        ))
+        .await;
     }
 }

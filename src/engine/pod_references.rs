@@ -9,6 +9,7 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
+use crate::cluster::observe::failure_causes::missing_references;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -64,10 +65,8 @@ pub(crate) async fn check(
         .cloned()
         .map(Reference::Secret)
     {
-        if let Ok(None) = context
-            .cluster
-            .missing_keys(&secret, &BTreeSet::new())
-            .await
+        if let Ok(None) =
+            missing_references::missing_keys(context.cluster, &secret, &BTreeSet::new()).await
         {
             warnings.push(format!(
                 "the pull {secret} does not exist, so a new pod may not get its image"
@@ -146,7 +145,7 @@ pub(super) fn reason(fault: &Fault) -> String {
 
 async fn look_up(cluster: &Cluster, required: References) -> Vec<Lookup> {
     let each = required.into_iter().map(|(reference, keys)| async move {
-        let found = cluster.missing_keys(&reference, &keys).await;
+        let found = missing_references::missing_keys(cluster, &reference, &keys).await;
         Lookup {
             reference,
             keys,
@@ -169,9 +168,9 @@ pub(crate) async fn add_to(cluster: &Cluster, seen: &mut Observed) {
     let Some(ensemble) = seen.ensemble() else {
         return;
     };
-    let (mut required, mut cluster) = (of_template(ensemble), cluster.clone());
+    let (mut required, cluster) = (of_template(ensemble), cluster.in_namespace(&seen.namespace));
     required.retain(|it, _| !is_provided(it, None, ensemble));
-    cluster.namespace.clone_from(&seen.namespace);
+
     seen.inspection.references = Fact::Known(look_up(&cluster, required).await);
 }
 

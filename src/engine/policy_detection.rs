@@ -1,7 +1,11 @@
 //! Chooses the mode of an ensemble's NetworkPolicy from the policies of its namespace.
 
+use crate::cluster::change::admission_dry_run::admit_policy;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::cluster::observe::preflight::network_policies::CILIUM_API;
+use crate::cluster::observe::preflight::network_policies::current_policies;
+use crate::cluster::observe::preflight::network_policies::other_policy_apis;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::network_policy::ClientSource;
@@ -92,13 +96,13 @@ async fn with_default_policy(
 ) -> Result<Ensemble, Error> {
     ensemble.network_policy_mode = None;
     let cluster = context.cluster;
-    match cluster.intent(&ensemble.name).await {
+    match minimal_pod_observation::intent(cluster, &ensemble.name).await {
         Ok((Intent::Absent, _)) => {}
         Err(fault) if !fault.is_forbidden() => return Err(fault.into()),
         // The ensemble exists, or the caller is about to report the missing permission.
         _ => return Ok(ensemble),
     }
-    let reason = match cluster.current_policies(&ensemble).await {
+    let reason = match current_policies(cluster, &ensemble).await {
         Err(fault) if fault.is_forbidden() => describe(&fault),
         Err(fault) => return Err(fault.into()),
         Ok((_, ingress)) => {
@@ -106,10 +110,7 @@ async fn with_default_policy(
                 obstacle
             } else {
                 let desired = with_mode(ensemble.clone(), &ingress, alone);
-                match cluster
-                    .admit_policy(manifest::build(&desired).network_policy)
-                    .await
-                {
+                match admit_policy(cluster, manifest::build(&desired).network_policy).await {
                     Ok(()) => {
                         warn(context, &desired, &ingress).await;
                         return Ok(desired);
@@ -144,7 +145,7 @@ fn describe(fault: &Fault) -> String {
 }
 
 async fn require_ingress(context: &Context<'_>, ensemble: &Ensemble) -> Result<Ingress, Error> {
-    let (_, ingress) = context.cluster.current_policies(ensemble).await?;
+    let (_, ingress) = current_policies(context.cluster, ensemble).await?;
     match obstacle(ensemble, &ingress) {
         Some(why) => Err(
             Error::new(Kind::Refused, format!("cannot add a NetworkPolicy: {why}"))
@@ -201,7 +202,7 @@ async fn warn(context: &Context<'_>, ensemble: &Ensemble, ingress: &Ingress) {
         ));
     }
     if ingress.neutral_mode() == PolicyMode::Open
-        && let Some(group) = context.cluster.other_policy_apis().await.first()
+        && let Some(group) = other_policy_apis(context.cluster).await.first()
     {
         ui.warning(&text!(
             "the ensemble's NetworkPolicy leaves its other ports open, and policies of {group} \
@@ -218,7 +219,7 @@ async fn warn_of_address_ranges(context: &Context<'_>, ensemble: &Ensemble) {
     if !ensemble.allow_from.iter().any(is_range) {
         return;
     }
-    let apis = Box::pin(context.cluster.other_policy_apis()).await;
+    let apis = Box::pin(other_policy_apis(context.cluster)).await;
     if apis.iter().any(|it| it == CILIUM_API) {
         context.ui.warning(&text!(
             "with Cilium's default settings, an address range in {} admits no pod or \

@@ -9,11 +9,16 @@ use k8s_openapi::api::core::v1::Secret;
 use tokio::time::Instant;
 
 use crate::cluster::Fault;
+use crate::cluster::change::apply;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::disk_annotations;
 use crate::cluster::change::disk_annotations::DiskMark;
+use crate::cluster::change::reset_backoff;
+use crate::cluster::change::seal_copy::set_seal_copy;
 use crate::cluster::observe::poller::Decided;
 use crate::cluster::observe::poller::Poller;
 use crate::cluster::observe::preflight::known_identity;
+use crate::cluster::observe::watch::watch_pods;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::deleted_error;
@@ -69,7 +74,7 @@ pub(crate) async fn wait(
     let missing = RefCell::new(Vec::new());
     let diagnosis = RefCell::new(WaitDiagnosis::default());
     let began = Instant::now();
-    let pace = Pace::with_notifications(context.cluster.watch_pods(name));
+    let pace = Pace::with_notifications(watch_pods(context.cluster, name));
     let probe_options = ProbeOptions {
         deadline: STARTUP_PROBE_TIMEOUT,
         ..ProbeOptions::default()
@@ -187,7 +192,7 @@ fn set_pace(pace: &Pace, seen: &Observed) {
 /// Retries a server immediately. Without the permission, its controller retries later. Returns
 /// false if the pod changed since the observation or the API server is unavailable.
 async fn retry(context: &Context<'_>, member: &Member) -> bool {
-    let tried = context.cluster.retry(member).await;
+    let tried = reset_backoff::retry(context.cluster, member).await;
     if let Err(Fault::Forbidden(denied)) = &tried {
         context.ui.warning(&format!(
             "server {} is not retried at once, but by Kubernetes within minutes; this right is \
@@ -224,10 +229,7 @@ pub(crate) async fn seal_and_mark(
     if !seen.sealed.is(&true) {
         let unknown = Ensemble::new(seen.name.clone());
         let ensemble = seen.ensemble().unwrap_or(&unknown);
-        context
-            .cluster
-            .seal(ensemble, ApplyOptions::default())
-            .await?;
+        apply::seal(context.cluster, ensemble, ApplyOptions::default()).await?;
     }
     mark_disks(context, seen, &BTreeSet::new()).await?;
     Ok(seen.clone().with_marked_disks())
@@ -261,7 +263,7 @@ pub(crate) async fn mark_synced_disks(context: &Context<'_>, seen: &Observed) ->
 /// Copies the seal into the identity. Most Roles do not allow that, so a rejection fails no command,
 /// and only the command that creates the seal mentions it.
 async fn copy_seal(context: &Context<'_>, seen: &Observed, identity: &Secret) -> Result<(), Fault> {
-    match context.cluster.set_seal_copy(identity, true).await {
+    match set_seal_copy(context.cluster, identity, true).await {
         Err(fault) if fault.is_transient() => return Err(fault),
         Err(fault) if !fault.is_stale() && seen.sealed.is(&false) => {
             context.ui.status(&format!(
@@ -290,7 +292,7 @@ async fn mark_disks(
             Box::pin(copy_seal(context, seen, &identity)).await?;
             known_identity(&identity).uuid
         }
-        None => context.cluster.uuid(&seen.name).await?,
+        None => disk_annotations::uuid(context.cluster, &seen.name).await?,
     };
     let committed = seen.committed().map(quorum::voters);
     let intent = intent_for_disks(seen).and_then(|it| serde_json::to_string(&it).ok());
@@ -305,7 +307,7 @@ async fn mark_disks(
             .and_then(|it| it.claim.as_ref()),
         voters: committed.unwrap_or_else(|| seen.members.keys().copied().collect()),
     };
-    context.cluster.mark_disks(&seen.name, &disk_mark).await
+    disk_annotations::mark_disks(context.cluster, &seen.name, &disk_mark).await
 }
 
 /// Suggests `create` if the identity Secret is missing, because it recreates that where possible.

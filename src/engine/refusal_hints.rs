@@ -2,6 +2,7 @@
 
 pub(crate) mod create;
 
+use crate::cluster::observe::check_list_access;
 use crate::engine::Context;
 use crate::engine::four_letter::require_probe_permission;
 use crate::engine::incident_hints;
@@ -113,7 +114,7 @@ async fn with_own_hints(
 ) -> Error {
     let status = command!("kubectl zk status {}", seen.name);
     match refusal {
-        Refusal::Unseen(_) => match context.cluster.check_list_access(&seen.name).await {
+        Refusal::Unseen(_) => match check_list_access(context.cluster, &seen.name).await {
             Err(fault) => fault.into(),
             Ok(()) => error.hint("run the same command again"),
         },

@@ -1,6 +1,8 @@
 //! Detects StatefulSets that were relabelled as another ensemble's, which makes lookups by label
 //! unreliable.
 
+use crate::cluster::change::delete;
+use crate::cluster::observe::observe;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
@@ -17,13 +19,10 @@ pub(crate) async fn refuse_relabelled(
     name: &EnsembleName,
     verb: &str,
 ) -> Result<(), Error> {
-    let Some((set, instance)) = context.cluster.relabelled(name).await? else {
+    let Some((set, instance)) = delete::relabelled(context.cluster, name).await? else {
         return Ok(());
     };
-    let seen = context
-        .cluster
-        .observe(name, ProbeOptions::default())
-        .await?;
+    let seen = observe(context.cluster, name, ProbeOptions::default()).await?;
     let back = seen.as_ref().and_then(Observed::relabel_command);
     let label = labels::INSTANCE;
     let text = format!(

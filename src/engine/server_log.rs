@@ -8,9 +8,12 @@ use futures::future::join_all;
 use tokio::time::timeout;
 
 use crate::cluster::Fault;
+use crate::cluster::observe::failure_causes::last_warning;
+use crate::cluster::observe::logs;
 use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::LogOptions;
 use crate::cluster::observe::logs::Tail;
+use crate::cluster::observe::logs::open_log;
 use crate::engine::Context;
 pub(crate) use crate::engine::server_log::level::Level;
 use crate::ensemble::Observed;
@@ -71,7 +74,7 @@ pub(crate) async fn read_tail(
         since: end.since,
         previous: end.previous,
     };
-    let text = context.cluster.log(container(pod), tail).await?;
+    let text = logs::log(context.cluster, container(pod), tail).await?;
     // The kubelet sends this text with status 200 if the container no longer exists.
     let gone = text.starts_with("unable to retrieve container logs");
     Ok(Some(text.trim_end().to_owned()).filter(|text| !gone && !text.is_empty()))
@@ -85,9 +88,7 @@ pub(crate) async fn fold_log<T>(
     after: impl Fn(Option<T>, &str) -> Option<T>,
 ) -> Option<T> {
     let read = async {
-        let log = context
-            .cluster
-            .open_log(container(pod), LogOptions::default());
+        let log = open_log(context.cluster, container(pod), LogOptions::default());
         let (mut log, mut last) = (log.await.ok()?, None);
         while let Some((_, line)) = log.next().await.ok()? {
             last = after(last, &json_log::as_text(line));
@@ -125,7 +126,7 @@ pub(crate) async fn down_server_warnings(
         .map(|(id, pod)| async move {
             let (words, event) = futures::join!(
                 timeout(TAIL_TIMEOUT, container_warnings(context, pod, seen.now)),
-                timeout(TAIL_TIMEOUT, context.cluster.last_warning(pod))
+                timeout(TAIL_TIMEOUT, last_warning(context.cluster, pod))
             );
             let mut words = match words {
                 Ok(Ok(words)) => words,

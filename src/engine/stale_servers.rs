@@ -7,6 +7,7 @@ use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
 use tokio::time::Instant;
 
+use crate::cluster::observe::observe_any;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -42,9 +43,7 @@ pub(crate) async fn observe(
     context: &Context<'_>,
     seen: &Observed,
 ) -> Result<BTreeSet<ServerId>, Error> {
-    let probed = context
-        .cluster
-        .observe_any(&seen.name, ProbeOptions::default());
+    let probed = observe_any(context.cluster, &seen.name, ProbeOptions::default());
     let probed = Box::pin(probed).await?;
     let seen = probed.as_ref().unwrap_or(seen);
     if let Some(stale) = seen.stale_side() {

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::LoginPolicy;
+use crate::cluster::server::logins::superuser_login;
 use crate::engine::Context;
 use crate::engine::client_session::describe_session_error;
 use crate::engine::client_session::open_any_session;
@@ -32,10 +33,7 @@ const READS: Reads = Reads {
 /// Changes only the ACLs that are still ZooKeeper's default, so it can be repeated.
 pub(crate) async fn close(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
     // Anyone may change an open ACL. The superuser also finds those below a closed znode.
-    let login = context
-        .cluster
-        .superuser_login(&seen.name, LoginPolicy::BestEffort)
-        .await?;
+    let login = superuser_login(context.cluster, &seen.name, LoginPolicy::BestEffort).await?;
     let mut session = Box::pin(open_any_session(context, seen, &login, REQUEST_TIMEOUT)).await?;
     close_in(&mut session).await.map_err(|why| {
         let text = format!("cannot protect the root znode of ensemble {}", seen.name);

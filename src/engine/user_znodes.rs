@@ -8,6 +8,7 @@ use tokio::time::Instant;
 
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::LoginPolicy;
+use crate::cluster::server::logins::superuser_login;
 use crate::engine::Context;
 use crate::engine::client_session::open_any_session;
 use crate::ensemble::Observed;
@@ -40,8 +41,7 @@ pub(super) async fn search(context: &Context<'_>, seen: &Observed) -> Option<Ope
     let searched = async {
         seen.leader()
             .filter(|_| seen.namespace == cluster.namespace)?;
-        let login = cluster
-            .superuser_login(&seen.name, LoginPolicy::Required)
+        let login = superuser_login(cluster, &seen.name, LoginPolicy::Required)
             .await
             .ok()?;
         let opened = Box::pin(open_any_session(context, seen, &login, cluster.deadline()));

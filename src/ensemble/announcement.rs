@@ -27,7 +27,7 @@ pub(crate) const NO_USABLE_DISK: &str = "no-usable-disk";
 /// The stored record of a change in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Announcement {
+pub(crate) struct Announcement {
     /// A unique id, even among changes with the same arguments.
     pub(crate) id: String,
     /// The goal of the change.

@@ -60,7 +60,7 @@ const HEAP_LIMIT_PERCENT: i128 = 90;
 /// order of the fields matters too, because the lease of an update has a hash of the stored form.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Ensemble {
+pub(crate) struct Ensemble {
     /// The ensemble's name.
     pub(crate) name: EnsembleName,
     /// The number of voters. Their ids are 1 to N.

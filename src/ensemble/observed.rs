@@ -169,7 +169,7 @@ pub(crate) enum Origin {
 
 /// The result of reading the intent.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Intent {
+pub(crate) enum Intent {
     /// The intent from the ensemble's ConfigMap.
     Known(Box<Ensemble>),
     /// There is no intent: the plugin did not create the ensemble, or only leftovers exist.

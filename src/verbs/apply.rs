@@ -13,6 +13,7 @@ use crate::apply::workflow::rounds;
 use crate::apply::workflow::targets;
 use crate::backup::workflow::schedule::copied_job;
 use crate::cluster::api_client::env::Env;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
 use crate::engine::plan_output::naming;
@@ -184,7 +185,8 @@ async fn apply(context: &Context<'_>, file: &EnsembleFile, args: &ApplyArgs) -> 
     }
     if word == "created"
         && !view.dry_run
-        && let Ok((Intent::Known(ensemble), ..)) = context.cluster.intent(&file.name).await
+        && let Ok((Intent::Known(ensemble), ..)) =
+            minimal_pod_observation::intent(context.cluster, &file.name).await
     {
         context
             .ui

@@ -31,6 +31,8 @@ use crate::archive::server_logs::READ_LOGS_NEEDS;
 use crate::backup::workflow::schedule::copied_job;
 use crate::backup::workflow::schedule::objects::BACKUP_NEEDS;
 use crate::cluster::Fault;
+use crate::cluster::change::backup_schedule::record_backup;
+use crate::cluster::observe::backup_schedule::registered_secret_names;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
 use crate::engine::member_lookup;
@@ -367,9 +369,8 @@ async fn preview(
         )
         .await?;
     } else if let Some(ensemble) = manifest.settings() {
-        let registered = context
-            .cluster
-            .registered_secret_names(&manifest.namespace, capture.name);
+        let registered =
+            registered_secret_names(context.cluster, &manifest.namespace, capture.name);
         secrets::warn_of_omitted(ui, &ensemble, &registered.await.unwrap_or_default());
     }
     if matches!(place.sink, Sink::Bucket { .. }) {
@@ -458,7 +459,7 @@ async fn record(
         size,
         place: place.path.display().to_string(),
     };
-    if let Err(fault) = context.cluster.record_backup(name, &last).await {
+    if let Err(fault) = record_backup(context.cluster, name, &last).await {
         let text = format!("`status` will not show this backup: {fault}");
         context.ui.warning(&text);
     }

@@ -4,6 +4,8 @@ use clap::Args;
 use tokio::sync::oneshot;
 
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::observe_all;
+use crate::cluster::observe::third_party::observe_all_third_party;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::observation_for_reports::Depth;
@@ -146,8 +148,15 @@ async fn sole_ensemble(context: &Context<'_>) -> Result<EnsembleName, Error> {
         namespace: Some(namespace.clone()),
         ..Scope::default()
     };
-    let mut all = cluster.observe_all(&scope, ProbeOptions::nobody()).await?;
-    all.extend(Box::pin(cluster.observe_all_third_party(&scope, ProbeOptions::default())).await?);
+    let mut all = observe_all(cluster, &scope, ProbeOptions::nobody()).await?;
+    all.extend(
+        Box::pin(observe_all_third_party(
+            cluster,
+            &scope,
+            ProbeOptions::default(),
+        ))
+        .await?,
+    );
     let names: Vec<&str> = all.iter().map(|it| it.name.as_str()).collect();
     match all.as_slice() {
         [one] => Ok(one.name.clone()),

@@ -17,6 +17,7 @@ use crate::backup::workflow::restore::safety_backup;
 use crate::backup::workflow::restore::step_report::StepReport;
 use crate::backup::workflow::schedule::objects::BACKUP_NEEDS;
 use crate::cluster::Connection;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
 use crate::ensemble::EnsembleName;
@@ -128,7 +129,7 @@ pub(crate) async fn run(invocation: &Invocation<'_>, args: CloneArgs) -> Result<
         return Err(error.hint("choose another name, or add --to-namespace or --to-context"));
     }
     // Fail if the source's settings cannot be fetched, because the clone would get different ones.
-    let (intent, _) = from.cluster.intent(&args.name).await?;
+    let (intent, _) = minimal_pod_observation::intent(from.cluster, &args.name).await?;
     let mut backup = copy(from, &args).await?;
     if args.with_credentials {
         backup.secrets = Some(credentials(from, &args.name, intent).await?);

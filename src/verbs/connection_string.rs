@@ -22,6 +22,7 @@ use clap::ValueEnum;
 use tokio::time::Instant;
 
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::engine::Context;
 use crate::ensemble::Chroot;
 use crate::ensemble::ConnectString;
@@ -244,7 +245,7 @@ pub(crate) async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Re
     let began = Instant::now();
     let (found, intent) = futures::join!(
         Box::pin(resolve(context, &args)),
-        context.cluster.intent(&args.name)
+        minimal_pod_observation::intent(context.cluster, &args.name)
     );
     let mut found = found?;
     let security = Box::pin(security::resolve(context, &args, &found)).await?;

@@ -8,6 +8,7 @@ use clap::Args;
 use crate::backup::workflow::restore::new_ensemble;
 use crate::backup::workflow::restore::step_report::StepReport;
 use crate::cluster::Cluster;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::engine::ids_and_passwords::new_identity;
@@ -191,7 +192,7 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Re
         .map(|file| (file, std::mem::take(&mut args.desired)));
     let reading = std::mem::take(&mut args.reading);
     let was_external = args.desired.change.has(SERVICE_TYPE)
-        && matches!(context.cluster.intent(&args.name).await, Ok((Intent::Known(it), _)) if it.is_external());
+        && matches!(minimal_pod_observation::intent(context.cluster, &args.name).await, Ok((Intent::Known(it), _)) if it.is_external());
     let (mut ensemble, mut options) = args.into_intent(context.ui, was_external)?;
     if let Some((file, desired)) = from {
         let report = StepReport::new(&StepFlags {
@@ -271,7 +272,13 @@ pub(crate) async fn print(
     }
     if options.name_only && !options.with_identity {
         let name = ensemble.name.clone();
-        let look = async { Ok::<_, Error>(reach().await?.intent(&name).await?.0) };
+        let look = async {
+            Ok::<_, Error>(
+                minimal_pod_observation::intent(&reach().await?, &name)
+                    .await?
+                    .0,
+            )
+        };
         match tokio::time::timeout(CLUSTER_TIMEOUT, Box::pin(look)).await {
             Ok(Ok(Intent::Known(current))) => {
                 ui.status(&format!("ensemble {name} exists: these are its objects"));

@@ -8,8 +8,13 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::apply::workflow::monitoring::leftovers_hint;
+use crate::cluster::change::delete;
 use crate::cluster::change::delete::OwnedObject;
+use crate::cluster::change::delete::owned_objects;
 use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::service_ip_config_map::retain_addresses;
+use crate::cluster::observe::observe;
+use crate::cluster::observe::third_party::observe_third_party;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::assumptions;
@@ -139,11 +144,8 @@ pub(crate) struct DeleteArgs {
 /// deleted, a request fails, or the timeout expires.
 pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error> {
     let name = &args.name;
-    let seen = context
-        .cluster
-        .observe(name, ProbeOptions::default())
-        .await?;
-    let objects = context.cluster.owned_objects(name).await?;
+    let seen = observe(context.cluster, name, ProbeOptions::default()).await?;
+    let objects = owned_objects(context.cluster, name).await?;
     relabelled_error::refuse_relabelled(context, name, "delete").await?;
     let goes = |object: &OwnedObject| args.delete_data || !object.is_data();
     let seen = match (seen, objects.iter().any(goes)) {
@@ -241,7 +243,7 @@ async fn delete(
     let validate = async {
         if args.dry_run == DryRun::Server {
             for object in going {
-                context.cluster.remove(object, true).await?;
+                delete::remove(context.cluster, object, true).await?;
             }
         }
         Ok(())
@@ -259,10 +261,7 @@ async fn delete(
     };
     let perform = async |lease: &ChangeLease<'_>| {
         lease.mark_begun();
-        let now = context
-            .cluster
-            .observe(&args.name, ProbeOptions::default())
-            .await?;
+        let now = observe(context.cluster, &args.name, ProbeOptions::default()).await?;
         if let Some(now) = &now {
             require_data_retained(context, now, args.delete_data, attempt).await?;
         }
@@ -305,7 +304,7 @@ async fn require_data_retained(
 /// example with the namespace.
 async fn report_retained(context: &Context<'_>, name: &EnsembleName, staying: &[OwnedObject]) {
     // Print nothing if the objects cannot be listed.
-    let Ok(existing) = context.cluster.owned_objects(name).await else {
+    let Ok(existing) = owned_objects(context.cluster, name).await else {
         return;
     };
     let stays = |object: &OwnedObject| {
@@ -339,9 +338,7 @@ async fn nothing_to_delete(
     objects: &[OwnedObject],
 ) -> Error {
     if objects.is_empty() {
-        let other = context
-            .cluster
-            .observe_third_party(name, ProbeOptions::default());
+        let other = observe_third_party(context.cluster, name, ProbeOptions::default());
         return match other.await {
             Ok(Some(seen)) => unmanaged_error::change_error(&seen, "delete"),
             _ => not_found(context, name).await,
@@ -435,7 +432,7 @@ async fn seal_retained_disks(
     match seen {
         Some(seen) if !delete_data && (seen.leader().is_some() || seen.sealed.is(&true)) => {
             quorum_wait::seal(context, seen).await?;
-            Ok(context.cluster.retain_addresses(&seen.name).await?)
+            Ok(retain_addresses(context.cluster, &seen.name).await?)
         }
         _ => Ok(()),
     }

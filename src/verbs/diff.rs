@@ -17,7 +17,10 @@ use crate::apply::workflow::targets;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
 use crate::cluster::change::compare::State;
+use crate::cluster::change::compare::compare_with;
+use crate::cluster::change::disk_move::compare_disks;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::access_review;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::ensemble_lookup::require_managed;
@@ -262,7 +265,7 @@ pub(crate) async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, E
     let unchanged = (desired == *current).then_some(&seen);
     let mut compared = compare(context, &desired, naming, unchanged).await?;
     if args.disks.replace_disks || seen.is_moving_disks() {
-        compared.extend(context.cluster.compare_disks(&desired).await?);
+        compared.extend(compare_disks(context.cluster, &desired).await?);
     }
     let shows = |it: &Compared| it.state != State::Differs || !it.fields.is_empty();
     let compared = compared.into_iter().filter(shows).collect();
@@ -289,18 +292,23 @@ async fn compare(
     naming: Naming,
     unchanged: Option<&Observed>,
 ) -> Result<Vec<Compared>, Fault> {
-    let asked =
-        context
-            .cluster
-            .compare_with(desired, CompareMethod::DryRun { force: true }, naming);
+    let asked = compare_with(
+        context.cluster,
+        desired,
+        CompareMethod::DryRun { force: true },
+        naming,
+    );
     match Box::pin(asked).await {
         Err(fault) if fault.is_forbidden() => {
             let policies = ("networking.k8s.io", "networkpolicies");
             if desired.network_policy
-                && !context
-                    .cluster
-                    .may("get", policies, Some(desired.name.to_string()))
-                    .await?
+                && !access_review::may(
+                    context.cluster,
+                    "get",
+                    policies,
+                    Some(desired.name.to_string()),
+                )
+                .await?
             {
                 context
                     .ui
@@ -309,7 +317,8 @@ async fn compare(
                         NETWORK_POLICIES,
                     )]));
             }
-            let mut all = Box::pin(context.cluster.compare_with(
+            let mut all = Box::pin(compare_with(
+                context.cluster,
                 desired,
                 CompareMethod::Reading,
                 naming,

@@ -6,6 +6,7 @@ use clap::Args;
 use futures::future::join_all;
 use serde_json::Value;
 
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
@@ -102,7 +103,7 @@ struct Reply {
 /// If a server does not respond, the other responses are still printed.
 pub(crate) async fn run(context: &Context<'_>, args: ExecArgs) -> Result<Exit, Error> {
     validate_args(&args)?;
-    let Some(seen) = context.cluster.observe_pods(&args.name).await? else {
+    let Some(seen) = observe_pods(context.cluster, &args.name).await? else {
         return Err(not_found_for_verb(context, &args.name, VERB.needs).await);
     };
     let servers = servers_with_pods(&seen, &args.ids)?;

@@ -14,6 +14,7 @@ use regex::Regex;
 use crate::cluster::Fault;
 use crate::cluster::observe::logs::LogOptions;
 use crate::cluster::observe::logs::Since;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::ensemble_lookup::servers_with_pods;
@@ -116,7 +117,7 @@ pub(crate) async fn run(context: &Context<'_>, args: LogsArgs) -> Result<Exit, E
     if !matches!(args.output, Format::Table | Format::Json) {
         return Err(args.output.unsupported_error("json").into());
     }
-    let Some(seen) = context.cluster.observe_pods(&args.name).await? else {
+    let Some(seen) = observe_pods(context.cluster, &args.name).await? else {
         return Err(not_found_for_verb(context, &args.name, VERB.needs).await);
     };
     let ids = servers_with_pods(&seen, &args.ids)?;

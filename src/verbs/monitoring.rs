@@ -6,6 +6,8 @@ use clap::Args;
 use clap::ValueEnum;
 
 use crate::cluster::Fault;
+use crate::cluster::observe::minimal_pod_observation;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::manifest_output;
@@ -155,10 +157,13 @@ async fn read_intent(context: &Context<'_>, name: &EnsembleName) -> Result<Ensem
         )
         .hint(hint)
     };
-    match context.cluster.intent(name).await?.0 {
+    match minimal_pod_observation::intent(context.cluster, name)
+        .await?
+        .0
+    {
         Intent::Known(ensemble) => Ok(*ensemble),
         Intent::Unreadable(why) => Err(refusal(&why, command!("kubectl zk status {}", name))),
-        Intent::Absent => Err(match Box::pin(context.cluster.observe_pods(name)).await {
+        Intent::Absent => Err(match Box::pin(observe_pods(context.cluster, name)).await {
             Ok(Some(_)) => refusal(
                 "kubectl zk does not manage it, so its labels and its metrics port are unknown",
                 command!("kubectl zk top {}", name).purpose("for a live view"),

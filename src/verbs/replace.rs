@@ -9,6 +9,7 @@ use clap::Args;
 use jiff::Timestamp;
 
 use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::update::requested_sizes;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
@@ -280,7 +281,7 @@ async fn grown_size(
     if seen.is_moving_disks() || !capacities.any(|it| is_larger(&it)) {
         return Ok(None);
     }
-    let mut sizes = context.cluster.requested_sizes(&seen.name).await?;
+    let mut sizes = requested_sizes(context.cluster, &seen.name).await?;
     let own = sizes.remove(&id);
     sizes.retain(|other, _| seen.voters_in_sync().contains(other));
     Ok(own.max(sizes.into_values().min()).filter(is_larger))

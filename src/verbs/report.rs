@@ -12,8 +12,10 @@ use futures::future::join_all;
 use jiff::Timestamp;
 
 use crate::cluster::Fault;
+use crate::cluster::observe::logs;
 use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Tail;
+use crate::cluster::observe::object_dump;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::missing_permissions_hint;
@@ -186,7 +188,7 @@ impl Report<'_> {
     }
 
     async fn add_objects(&mut self) -> io::Result<()> {
-        for documents in self.context.cluster.documents(self.seen).await {
+        for documents in object_dump::documents(self.context.cluster, self.seen).await {
             let kind = documents.resource.split('.').next().unwrap_or_default();
             match documents.list {
                 Ok(list) => self.archive.yaml(&format!("objects/{kind}.yaml"), &list)?,
@@ -242,7 +244,7 @@ impl Report<'_> {
                     previous,
                 };
                 let before = if previous { "-previous" } else { "" };
-                match self.context.cluster.log(container, tail).await {
+                match logs::log(self.context.cluster, container, tail).await {
                     Ok(log) => self.archive.text(&format!("logs/{id}{before}.log"), &log)?,
                     Err(Fault::Server { code: 400, .. }) if previous => {}
                     Err(fault) => self.record_failure("get", "pods/log", &fault),

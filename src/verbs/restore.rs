@@ -20,6 +20,8 @@ use crate::backup::workflow::restore::step_report::StepReport;
 use crate::backup::workflow::restore::subtree;
 use crate::backup::workflow::restore::subtree::SubtreeOptions;
 use crate::cluster::change::delete::Kind as Of;
+use crate::cluster::change::delete::owned_objects;
+use crate::cluster::observe::third_party::observe_third_party;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::ensemble::Chroot;
@@ -222,7 +224,7 @@ async fn restore(
     if args.secrets_only {
         return Box::pin(secrets.run()).await.map(|()| None);
     }
-    let objects = context.cluster.owned_objects(&args.name).await?;
+    let objects = owned_objects(context.cluster, &args.name).await?;
     if objects
         .iter()
         .any(|it| it.kind == Of::ConfigMap && it.name == args.name.intent())
@@ -244,10 +246,8 @@ async fn restore_as_new(
     prepared: PreparedSnapshot,
     report: &StepReport,
 ) -> Result<Exit, Error> {
-    if let Some(other) = context
-        .cluster
-        .observe_third_party(&args.name, ProbeOptions::nobody())
-        .await?
+    if let Some(other) =
+        observe_third_party(context.cluster, &args.name, ProbeOptions::nobody()).await?
     {
         let text = format!(
             "cannot restore ensemble {}: another tool made it",

@@ -7,6 +7,7 @@ use std::time::Duration;
 use clap::Args;
 use jiff::Timestamp;
 
+use crate::cluster::observe::access_review::missing_list_permissions;
 use crate::cluster::observe::lists::CHUNK;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -276,7 +277,7 @@ async fn warn_of_missing_permissions(
     }
     let conventional: Vec<&Observed> = seen.iter().filter(|it| !it.is_third_party()).collect();
     let missing = match conventional.as_slice() {
-        [] => context.cluster.missing_list_permissions(scope).await?,
+        [] => missing_list_permissions(context.cluster, scope).await?,
         seen => seen
             .iter()
             .flat_map(|seen| seen.missing_rights.clone())

@@ -7,7 +7,10 @@ mod rotate;
 use clap::Args;
 use clap::Subcommand;
 
+use crate::cluster::observe::client_secrets::secret_registry;
+use crate::cluster::observe::security_state::security_state;
 use crate::cluster::observe::user_logins::Logins;
+use crate::cluster::observe::user_logins::add_users;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::member_lookup;
@@ -120,9 +123,9 @@ pub(crate) async fn run(context: &Context<'_>, mut args: TlsArgs) -> Result<Exit
     );
     match &args.command {
         TlsCommand::Status(args) => {
-            seen.inspection.registered_secrets = context.cluster.secret_registry(name).await.ok();
-            Box::pin(context.cluster.add_users(&mut seen, Logins::InDoubt)).await;
-            seen.inspection.security = context.cluster.security_state(&seen, true, None).await;
+            seen.inspection.registered_secrets = secret_registry(context.cluster, name).await.ok();
+            Box::pin(add_users(context.cluster, &mut seen, Logins::InDoubt)).await;
+            seen.inspection.security = security_state(context.cluster, &seen, true, None).await;
             let findings: Vec<Finding> = GROUPS
                 .iter()
                 .filter(|group| group.title == security::TITLE)

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::ensemble_lookup::servers_with_pods;
@@ -114,7 +115,7 @@ fn sort_column(args: &TopArgs) -> Result<usize, Error> {
 
 pub(crate) async fn run(context: &Context<'_>, args: TopArgs) -> Result<Exit, Error> {
     let (ui, column) = (context.ui, sort_column(&args)?);
-    let Some(seen) = context.cluster.observe_pods(&args.name).await? else {
+    let Some(seen) = observe_pods(context.cluster, &args.name).await? else {
         return Err(not_found_for_verb(context, &args.name, VERB.needs).await);
     };
     servers_with_pods(&seen, &[])?;

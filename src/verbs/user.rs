@@ -5,7 +5,9 @@ use std::time::Duration;
 use clap::Args;
 use clap::Subcommand;
 
+use crate::cluster::observe::security_state;
 use crate::cluster::observe::user_logins::Logins;
+use crate::cluster::observe::user_logins::add_users;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::ensemble_lookup::require_managed;
@@ -217,12 +219,14 @@ fn is_reserved(path: &Chroot) -> bool {
 async fn list(context: &Context<'_>, name: &EnsembleName, output: &Format) -> Result<(), Error> {
     let (mut seen, ensemble) = require_intent(context, name, "list the users of").await?;
     // Unlike the observation, this fails if a Secret cannot be read.
-    let names = context.cluster.users(&ensemble).await?.into_keys();
+    let names = security_state::users(context.cluster, &ensemble)
+        .await?
+        .into_keys();
     seen.inspection.registered_secrets = Some(SecretRegistry {
         names: names.map(|it| name.user_secret(&it)).collect(),
         ..SecretRegistry::default()
     });
-    context.cluster.add_users(&mut seen, Logins::All).await;
+    add_users(context.cluster, &mut seen, Logins::All).await;
     let all = seen.inspection.users.known_items();
     let items: Vec<UserView> = all
         .filter(|(user, _)| *user != PLUGIN_USER)

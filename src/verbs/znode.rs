@@ -17,6 +17,7 @@ use clap::Subcommand;
 use futures::FutureExt as _;
 
 use crate::archive::server_logs::READ_LOGS_NEEDS;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::engine::member_lookup;
@@ -301,7 +302,7 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
         copy_operands::require_destination(context, it).await?;
     }
     member_lookup::resolve(context, &mut name).await?;
-    let Some(seen) = context.cluster.observe_pods(&name).await? else {
+    let Some(seen) = observe_pods(context.cluster, &name).await? else {
         return Err(not_found_for_verb(context, &name, NEEDS).await);
     };
     // The quotas belong to the superuser.

@@ -1,7 +1,10 @@
 //! Keeps an existing backup schedule working when its ensemble changes.
 
 use crate::cluster::Fault;
+use crate::cluster::change::backup_schedule::grant_schedule_secrets;
+use crate::cluster::change::backup_schedule::record_schedule;
 use crate::cluster::observe::backup_schedule::ExistingSchedule;
+use crate::cluster::observe::backup_schedule::existing_schedule;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::suggestion::command;
@@ -20,7 +23,7 @@ pub(crate) async fn keep_working(
     after: &Ensemble,
 ) {
     let cluster = context.cluster;
-    let Some(mut schedule) = Box::pin(cluster.existing_schedule(&cluster.namespace, after)).await
+    let Some(mut schedule) = Box::pin(existing_schedule(cluster, &cluster.namespace, after)).await
     else {
         return;
     };
@@ -32,7 +35,7 @@ pub(crate) async fn keep_working(
             flags: schedule.flags.clone(),
             ..ScheduleRecord::default()
         };
-        drop(cluster.record_schedule(&after.name, &record).await);
+        drop(record_schedule(cluster, &after.name, &record).await);
         schedule.record = Some(record);
     }
     let access = schedule.access(&after.name);
@@ -89,14 +92,13 @@ async fn repair(
     if let Some(fault) = schedule.cron_job_fault {
         return Err(reason(fault));
     }
-    cluster
-        .grant_schedule_secrets(name, &schedule.needed)
+    grant_schedule_secrets(cluster, name, &schedule.needed)
         .await
         .map_err(reason)?;
     let mut record = schedule.record.unwrap_or_default();
     record.flags = schedule.flags;
     record.secrets.extend(schedule.needed);
     // The jobs work without the record, and the oldest schedules have no ConfigMap for it.
-    drop(cluster.record_schedule(name, &record).await);
+    drop(record_schedule(cluster, name, &record).await);
     Ok(())
 }

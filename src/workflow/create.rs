@@ -4,7 +4,12 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::restore_disk::clear_restored_mark;
+use crate::cluster::change::restore_disk::delete_helper_pod;
+use crate::cluster::change::restore_disk::has_helper_pod;
+use crate::cluster::change::restore_disk::helper_pod;
 use crate::cluster::observe::preflight::Preflight;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::lease::ChangeLease;
@@ -88,10 +93,7 @@ pub(crate) async fn converge(
 
 /// Refuses an ensemble that the existing objects or disks are in the way of.
 pub(crate) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
-    let found = context
-        .cluster
-        .preflight(&ensemble.name, &|_| ensemble.clone())
-        .await?;
+    let found = preflight(context.cluster, &ensemble.name, &|_| ensemble.clone()).await?;
     if found.terminating.is_empty() {
         reserve_name::plan_creation(context, &found).await?;
     }
@@ -175,14 +177,14 @@ async fn attempt(
 async fn remove_helper_pod(context: &Context<'_>, name: &EnsembleName, lease: &ChangeLease<'_>) {
     let cluster = context.cluster;
     let removed = async {
-        match cluster.helper_pod(name).await? {
+        match helper_pod(cluster, name).await? {
             Some(pod) if lease.is_held().await => {
-                cluster.delete_helper_pod(name, &pod.uid, true).await
+                delete_helper_pod(cluster, name, &pod.uid, true).await
             }
             _ => Ok(()),
         }
     };
-    if cluster.has_helper_pod(name).await && Box::pin(removed).await.is_err() {
+    if has_helper_pod(cluster, name).await && Box::pin(removed).await.is_err() {
         let delete = command!("kubectl delete pod {}", name.restore_pod());
         context
             .ui
@@ -220,7 +222,7 @@ async fn finish(
         Box::pin(system_acls::close(context, &seen)).await?;
     }
     if is_restored {
-        context.cluster.clear_restored_mark(&ensemble.name).await?;
+        clear_restored_mark(context.cluster, &ensemble.name).await?;
     }
     lease.release_and_update(&mut seen).await?;
     if !options.must_exist {

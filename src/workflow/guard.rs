@@ -15,6 +15,8 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
+use crate::cluster::observe::inheritance;
+use crate::cluster::observe::inheritance::inheritance_of;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
@@ -297,8 +299,8 @@ impl<'a> Guard<'a> {
             return Vec::new();
         }
         let cluster = self.context.cluster;
-        let heirs = cluster.heirs().await;
-        let found = cluster.inheritance_of(seen, &heirs).await.ok().flatten();
+        let heirs = inheritance::heirs(cluster).await;
+        let found = inheritance_of(cluster, seen, &heirs).await.ok().flatten();
         found.map(|it| it.client_services()).unwrap_or_default()
     }
 

@@ -1,6 +1,7 @@
 //! The permissions of the workflows that change a running ensemble. A verb needs the union of those that it runs.
 //! One that could stop halfway first checks that the user has them.
 
+use crate::cluster::observe::access_review;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::suggestion::command;
@@ -245,14 +246,13 @@ pub(crate) async fn require_permissions(
     };
     for need in needs.iter().copied().flatten().filter(|it| is_needed(it)) {
         let on = need.group_and_resource();
-        if !context
-            .cluster
-            .may(
-                need.right,
-                on,
-                first_resource_name(&ensemble.name, need.right, on),
-            )
-            .await?
+        if !access_review::may(
+            context.cluster,
+            need.right,
+            on,
+            first_resource_name(&ensemble.name, need.right, on),
+        )
+        .await?
         {
             let role = command!("kubectl zk rbac").args(verbs.split(' '));
             let error = Error::new(

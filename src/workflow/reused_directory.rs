@@ -1,5 +1,6 @@
 //! Detects a new claim that came with old files, as it can on minikube.
 
+use crate::cluster::observe::logs::search_log;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -44,7 +45,7 @@ async fn has_resumed(context: &Context<'_>, seen: &Observed, id: ServerId) -> Op
         .pod
         .as_ref()
         .filter(|_| is_first_container(member, seen) == Some(true))?;
-    let loads = context.cluster.search_log(pod, None, |_, line| {
+    let loads = search_log(context.cluster, pod, None, |_, line| {
         let is_empty = line.contains("Unexpected empty data tree");
         (is_empty || line.contains("Reading snapshot ")).then_some(!is_empty)
     });

@@ -8,6 +8,10 @@ use std::time::Duration;
 use crate::cluster::Fault;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::server_creation_and_removal::set_budget;
+use crate::cluster::change::server_creation_and_removal::start_servers;
+use crate::cluster::observe::placement::all_nodes;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
@@ -250,7 +254,7 @@ async fn check_nodes(
     desired: &Ensemble,
 ) -> Result<(), Error> {
     let ui = context.ui;
-    let problem = match context.cluster.all_nodes().await {
+    let problem = match all_nodes(context.cluster).await {
         Ok(nodes) if !nodes.is_empty() => scheduling::node_problem(desired, &nodes),
         // No Role can grant the right, so it is named only if each server needs a node of its own.
         Err(fault) if desired.placement.anti_affinity == AntiAffinity::Required => {
@@ -299,10 +303,7 @@ async fn check_name_conflicts(
         return Ok(());
     };
     let wished = desired(current);
-    let preflight = context
-        .cluster
-        .preflight(&seen.name, &|_| wished.clone())
-        .await?;
+    let preflight = preflight(context.cluster, &seen.name, &|_| wished.clone()).await?;
     match start_resume_or_refuse::object_conflict(&wished, &preflight.existing) {
         Some(found) => Err(create::conflicting_objects_error("scale", &wished, found)),
         None => Ok(()),
@@ -346,12 +347,10 @@ async fn validate_on_server(
     for step in steps {
         match step {
             Step::Start { servers } => {
-                cluster
-                    .start_servers(&wished, servers, apply_options)
-                    .await?;
+                start_servers(cluster, &wished, servers, apply_options).await?;
             }
             Step::Budget { servers } => {
-                cluster.set_budget(&wished, *servers, apply_options).await?;
+                set_budget(cluster, &wished, *servers, apply_options).await?;
             }
             _ => {}
         }

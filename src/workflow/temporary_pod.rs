@@ -12,7 +12,16 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use tokio::time::Instant;
 
 use crate::cluster::Fault;
+use crate::cluster::change::apply::one_object::apply_one;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::disk_move::create_dependent;
+use crate::cluster::change::disk_move::create_marker;
+use crate::cluster::change::disk_move::remove_marker;
+use crate::cluster::change::restore_disk::create_helper_pod;
+use crate::cluster::change::restore_disk::delete_helper_pod;
+use crate::cluster::change::trials::remove_trial;
+use crate::cluster::change::trials::with_trial_claim;
+use crate::cluster::observe::failure_causes::start_event;
 use crate::engine::Context;
 use crate::engine::last_transient_fault::LastTransientFault;
 use crate::ensemble::Ensemble;
@@ -77,12 +86,12 @@ impl<'a> TemporaryPod<'a> {
     ) -> Result<PodState, Error> {
         let (cluster, marker) = (self.context.cluster, self.ensemble.image_trial());
         self.owner.set(Some(Owner::Trial));
-        cluster.remove_marker(self.ensemble, &marker, None).await?;
-        let owner = cluster.create_marker(ensemble, marker.clone()).await?;
+        remove_marker(cluster, self.ensemble, &marker, None).await?;
+        let owner = create_marker(cluster, ensemble, marker.clone()).await?;
         // The pod of a killed trial may still be terminating, so each has a name of its own.
         let version = owner.metadata.resource_version.as_deref().unwrap_or("0");
         pod.metadata.name = Some(format!("{marker}-{version}"));
-        let create = |pod| cluster.create_dependent(&owner, pod);
+        let create = |pod| create_dependent(cluster, &owner, pod);
         let created = match create(shrunk(pod.clone())).await {
             // A LimitRange or a policy may demand more than the small pod has.
             Err(fault) if fault.is_rejection() => create(pod.clone()).await?,
@@ -111,9 +120,9 @@ impl<'a> TemporaryPod<'a> {
     ) -> Result<(), Fault> {
         let (cluster, marker) = (self.context.cluster, self.ensemble.disk_trial());
         self.owner.set(Some(Owner::DiskTrial));
-        let owner = cluster.create_marker(ensemble, marker).await?;
-        cluster.create_dependent(&owner, claim.clone()).await?;
-        let created = cluster.create_dependent(&owner, pod.clone()).await?;
+        let owner = create_marker(cluster, ensemble, marker).await?;
+        create_dependent(cluster, &owner, claim.clone()).await?;
+        let created = create_dependent(cluster, &owner, pod.clone()).await?;
         self.record(created.metadata, pod.spec.as_ref());
         Ok(())
     }
@@ -128,13 +137,13 @@ impl<'a> TemporaryPod<'a> {
         let pod = set.spec.as_ref().and_then(|it| it.template.spec.as_ref());
         self.owner.set(Some(Owner::Set(label)));
         self.record(set.metadata.clone(), pod);
-        cluster.apply_one(set, ApplyOptions::default()).await?;
+        apply_one(cluster, set, ApplyOptions::default()).await?;
         Ok(())
     }
 
     /// Starts the helper pod of a restore.
     pub(crate) async fn start_alone(&self, pod: &Pod) -> Result<(), Fault> {
-        let created = self.context.cluster.create_helper_pod(pod).await?;
+        let created = create_helper_pod(self.context.cluster, pod).await?;
         self.owner.set(Some(Owner::Nobody));
         self.record(created.metadata, pod.spec.as_ref());
         Ok(())
@@ -190,11 +199,11 @@ impl<'a> TemporaryPod<'a> {
         };
         let (namespace, now) = (&cluster.namespace, cluster.now());
         let mut facts = object_facts::pod(&pod);
-        facts.event = cluster.start_event(namespace, &facts, now).await;
+        facts.event = start_event(cluster, namespace, &facts, now).await;
         let seen = Observed::new(self.ensemble.clone(), namespace.clone(), now);
         let state = state_of(&pod, &container, &facts, &seen);
         match (self.owner.get(), state.0, facts.last_end) {
-            (Some(Owner::DiskTrial), ..) => cluster.with_trial_claim(self.ensemble, state).await,
+            (Some(Owner::DiskTrial), ..) => with_trial_claim(cluster, self.ensemble, state).await,
             // The log of a program that is not our script is cut to its cause.
             (Some(Owner::Trial), Stage::Failed, Some(end)) => Ok((state.0, end.why().to_owned())),
             _ => Ok(state),
@@ -207,7 +216,7 @@ impl<'a> TemporaryPod<'a> {
         match self.owner.get() {
             Some(Owner::Trial) => {
                 let marker = name.image_trial();
-                cluster.remove_marker(name, &marker, None).await?;
+                remove_marker(cluster, name, &marker, None).await?;
             }
             Some(Owner::DiskTrial) => remove_disk_trial(self.context, name).await?,
             Some(Owner::Set(label)) => {
@@ -216,7 +225,7 @@ impl<'a> TemporaryPod<'a> {
                     .delete_if_labelled::<StatefulSet>(&set, label)
                     .await?;
             }
-            Some(Owner::Nobody) => cluster.delete_helper_pod(name, &self.uid(), false).await?,
+            Some(Owner::Nobody) => delete_helper_pod(cluster, name, &self.uid(), false).await?,
             None => {}
         }
         self.owner.set(None);
@@ -236,7 +245,7 @@ pub(crate) async fn remove_disk_trial(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> Result<(), Error> {
-    if let Some(volume) = context.cluster.remove_trial(name).await? {
+    if let Some(volume) = remove_trial(context.cluster, name).await? {
         context.ui.warning(
             &command!("kubectl get persistentvolume {}", volume)
                 .purpose(

@@ -4,6 +4,9 @@
 //! batch that overruns a quota.
 
 use crate::cluster::observe::load_sampler::LoadSampler;
+use crate::cluster::observe::minimal_pod_observation;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
+use crate::cluster::observe::third_party::admin_port::admin_port_of;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::admin_report::access_settings;
@@ -74,7 +77,7 @@ pub(crate) async fn require_room(
     if overrun.is_none() && growth < NOTABLE_BYTES {
         return Ok(());
     }
-    let seen = Box::pin(context.cluster.observe_pods(name)).await?;
+    let seen = Box::pin(observe_pods(context.cluster, name)).await?;
     let seen = seen.ok_or_else(|| {
         Error::new(
             Kind::NotFound,
@@ -194,7 +197,7 @@ async fn enforces_quotas(context: &Context<'_>, seen: &Observed) -> Option<bool>
     if let Some(settings) = settings {
         return Some(settings.enforces_quotas);
     }
-    match context.cluster.intent(&seen.name).await {
+    match minimal_pod_observation::intent(context.cluster, &seen.name).await {
         Ok((Intent::Known(ensemble), _)) => Some(is_true(&ensemble, "enforceQuota")),
         Ok(_) => None,
         Err(why) => {
@@ -264,7 +267,7 @@ async fn ask_any_server<T>(
     let (cluster, dial) = (context.cluster, context.cluster.dial(&seen.namespace));
     let pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     for pod in pods.filter(|it| it.ready) {
-        let port = cluster.admin_port_of(&seen.namespace, pod).await;
+        let port = admin_port_of(cluster, &seen.namespace, pod).await;
         if let Some(answer) =
             query(&Access::new(&*dial, pod, cluster.deadline()).with_admin_port(port)).await
         {

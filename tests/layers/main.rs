@@ -117,18 +117,6 @@ fn the_core_uses_no_feature_and_a_feature_only_what_a_lower_one_exports() {
         if own.is_none() && ABOVE_FEATURES.contains(&module(&source.path)) {
             return None;
         }
-        let extends_cluster = |line: &str| {
-            let name = line.trim().strip_prefix("impl ").unwrap_or_default();
-            !name.contains(" for ")
-                && name
-                    .rsplit("::")
-                    .next()
-                    .is_some_and(|it| it.starts_with("Cluster "))
-        };
-        // The core could call such a method without an import.
-        if own.is_some() && source.code.lines().any(extends_cluster) {
-            return Some("must not add methods to Cluster".to_owned());
-        }
         FEATURES.iter().enumerate().find_map(|(rank, feature)| {
             let prefix = format!("crate::{feature}");
             let is_used = named_after(&source.code, "crate::").any(|it| it == *feature);
@@ -140,6 +128,24 @@ fn the_core_uses_no_feature_and_a_feature_only_what_a_lower_one_exports() {
             let inside = named_after(&source.code, &prefix).find(|it| layer_of(it).is_some())?;
             (own != Some(rank)).then(|| format!("must not use {prefix}{inside}"))
         })
+    });
+}
+
+/// A method can be called without an import, so the other tests would not see who depends on it.
+#[test]
+fn cluster_has_only_generic_methods() {
+    const HOMES: [&str; 2] = ["src/cluster.rs", "src/cluster/objects.rs"];
+    let extends_cluster = |line: &str| {
+        let name = line.trim().strip_prefix("impl ").unwrap_or_default();
+        !name.contains(" for ")
+            && name
+                .rsplit("::")
+                .next()
+                .is_some_and(|it| it.starts_with("Cluster "))
+    };
+    refuse(|source| {
+        let extends = !HOMES.contains(&&*source.path) && source.code.lines().any(extends_cluster);
+        extends.then(|| "must not add methods to Cluster".to_owned())
     });
 }
 

@@ -20,9 +20,13 @@ use crate::adopt::manifest::inherited_names::selector_of;
 use crate::adopt::manifest::inherited_names::service_patch;
 use crate::adopt::manifest::inherited_names::with_saved_selector;
 use crate::cluster::Cluster;
+use crate::cluster::change::apply::one_object::apply_one;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing::Fence;
+use crate::cluster::change::lease_and_fencing::check_fence;
+use crate::cluster::change::lease_and_fencing::check_optional_fence;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::adoption::source_pods;
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::ADOPTING;
 use crate::ensemble::adoption::Adoption;
@@ -56,11 +60,9 @@ pub(super) async fn move_names(
         other => other.is_some(),
     };
     if has_pod_names && !adoption.can_undo() {
-        cluster.apply_one(&alias_service(ensemble), options).await?;
+        apply_one(cluster, &alias_service(ensemble), options).await?;
     } else if adoption.has_pinned_names() {
-        cluster
-            .apply_one(&old_alias_service(ensemble, adoption), options)
-            .await?;
+        apply_one(cluster, &old_alias_service(ensemble, adoption), options).await?;
     }
     let is_mixed = label_old_backends(cluster, adoption).await?;
     let all: Vec<Service> = cluster.list_all().await?;
@@ -78,9 +80,7 @@ pub(super) async fn move_names(
         }
         let has_records = !records.is_empty();
         if has_records {
-            cluster
-                .apply_one(&endpoint_slice(live, &records), options)
-                .await?;
+            apply_one(cluster, &endpoint_slice(live, &records), options).await?;
         }
         let patch = (is_mixed && service.is_shared())
             .then(|| mixed_service_patch(adoption, service, live))
@@ -97,13 +97,11 @@ pub(super) async fn move_names(
         if writes_endpoints || service.is_headless && selector_of(live).is_none() {
             patch["spec"]["selector"] = Value::Null;
         }
-        cluster.check_optional_fence(options.held).await?;
+        check_optional_fence(cluster, options.held).await?;
         patch["metadata"]["resourceVersion"] = live.resource_version().into();
         merge_patch::<Service>(cluster, name, &patch).await?;
         if writes_endpoints {
-            cluster
-                .apply_one(&endpoints(live, &records), options)
-                .await?;
+            apply_one(cluster, &endpoints(live, &records), options).await?;
             // Kubernetes keeps the pods' last addresses when a Service loses its selector.
             for slice in slices_of_selector(cluster, name).await? {
                 cluster
@@ -130,9 +128,7 @@ pub(super) async fn endpoints_denial(
         },
     );
     let requests = async {
-        cluster
-            .apply_one(&endpoints(service, records), options)
-            .await?;
+        apply_one(cluster, &endpoints(service, records), options).await?;
         cluster.get::<Endpoints>(&name).await?;
         slices_of_selector(cluster, &name).await
     };
@@ -157,8 +153,7 @@ async fn label_old_backends(cluster: &Cluster, adoption: &Adoption) -> Result<bo
         return Ok(false);
     }
     let patch = json!({"metadata": {"labels": {ADOPTING: adoption.source.name}}});
-    for (_, pod) in cluster
-        .source_pods(&adoption.source)
+    for (_, pod) in source_pods(cluster, &adoption.source)
         .await?
         .iter()
         .filter(|(id, _)| backends.contains(id))
@@ -189,9 +184,7 @@ pub(crate) async fn reopen_source(
             force: true,
             ..ApplyOptions::default()
         };
-        cluster
-            .apply_one(&old_alias_service(ensemble, adoption), options)
-            .await?;
+        apply_one(cluster, &old_alias_service(ensemble, adoption), options).await?;
     }
     Ok(())
 }
@@ -202,7 +195,7 @@ pub(crate) async fn restore_selector(
     fence: Fence<'_>,
 ) -> Result<(), Fault> {
     let live: Option<Service> = cluster.get(service).await?;
-    cluster.check_fence(fence).await?;
+    check_fence(cluster, fence).await?;
     for patch in live.iter().flat_map(restoring_patches) {
         merge_patch::<Service>(cluster, service, &patch).await?;
     }

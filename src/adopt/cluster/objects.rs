@@ -16,9 +16,17 @@ use crate::adopt::manifest::network_policies::peering_policy_names;
 use crate::adopt::manifest::servers::adoption_objects;
 use crate::adopt::manifest::servers::adoption_scripts;
 use crate::cluster::Cluster;
+use crate::cluster::change::apply;
+use crate::cluster::change::apply::one_object::apply_one;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::Precondition;
+use crate::cluster::change::secret_writes::register_secrets;
+use crate::cluster::change::server_creation_and_removal::leftover_objects;
+use crate::cluster::change::server_creation_and_removal::remove_all;
+use crate::cluster::change::server_creation_and_removal::stateful_sets_of;
+use crate::cluster::change::service_ip_config_map::write_addresses;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::adoption::source_pods;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::Adoption;
@@ -48,23 +56,19 @@ pub(crate) async fn apply_adoption(
     }
     // Only the server that copies the source's disk may start without joining a leader.
     if adoption.method != Method::Copy || !adoption.can_undo() {
-        cluster.seal(ensemble, options).await?;
+        apply::seal(cluster, ensemble, options).await?;
     }
     let objects = adoption_objects(ensemble, adoption);
-    cluster
-        .apply(ensemble, &objects, &Versions::new(), options)
-        .await?;
+    apply::apply(cluster, ensemble, &objects, &Versions::new(), options).await?;
     let denial = move_names(cluster, ensemble, adoption, options).await?;
     if adoption.phase < Phase::Finishing {
-        cluster
-            .apply_one(&adoption_scripts(ensemble), options)
-            .await?;
+        apply_one(cluster, &adoption_scripts(ensemble), options).await?;
     }
     if adoption.involves_source() && adoption.method != Method::Copy {
         apply_peering_policies(cluster, ensemble, adoption, options).await?;
     }
     for set in &objects.stateful_sets {
-        cluster.apply_one(set, options).await?;
+        apply_one(cluster, set, options).await?;
     }
     if adoption.phase == Phase::EnablingReconfig {
         let ids: BTreeSet<ServerId> = adoption
@@ -73,13 +77,17 @@ pub(crate) async fn apply_adoption(
             .copied()
             .map(ServerId::any)
             .collect();
-        cluster
-            .remove_all(&cluster.stateful_sets_of(&ensemble.name, &ids).await?)
-            .await?;
-        cluster
-            .remove_all(&cluster.leftover_objects(&ensemble.name, &ids, &ids).await?)
-            .await?;
-        cluster.write_addresses(ensemble, options).await?;
+        remove_all(
+            cluster,
+            &stateful_sets_of(cluster, &ensemble.name, &ids).await?,
+        )
+        .await?;
+        remove_all(
+            cluster,
+            &leftover_objects(cluster, &ensemble.name, &ids, &ids).await?,
+        )
+        .await?;
+        write_addresses(cluster, ensemble, options).await?;
     }
     Ok(denial)
 }
@@ -94,8 +102,7 @@ async fn apply_peering_policies(
     let mut policies: Vec<NetworkPolicy> = cluster.list_all().await?;
     policies.retain(|it| !names.contains(&it.name_any()));
     let (old, new) = (&adoption.source.labels, &labels::selector(&ensemble.name));
-    let old_pod = cluster
-        .source_pods(&adoption.source)
+    let old_pod = source_pods(cluster, &adoption.source)
         .await?
         .pop()
         .map(|(_, pod)| pod.labels().clone());
@@ -119,7 +126,7 @@ async fn apply_peering_policies(
         let mut policy = peering_policy(ensemble, name, selector, peers, &directions);
         policy.metadata.owner_references =
             Some(extended.filter_map(|it| it.owner_ref(&())).collect());
-        cluster.apply_one(&policy, options).await?;
+        apply_one(cluster, &policy, options).await?;
     }
     Ok(())
 }
@@ -141,7 +148,8 @@ pub(crate) async fn delete_temporary_objects(
     cluster
         .delete_if_exists::<Secret>(&name.adoption(), &params)
         .await?;
-    cluster
-        .register_secrets(name, |names| names.retain(|it| *it != name.adoption()))
-        .await
+    register_secrets(cluster, name, |names| {
+        names.retain(|it| *it != name.adoption());
+    })
+    .await
 }

@@ -23,7 +23,14 @@ use crate::adopt::manifest::source_patches::restart_patch;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::lease_and_fencing::Fence;
+use crate::cluster::change::lease_and_fencing::check_fence;
+use crate::cluster::change::secret_writes::write_secret;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::adoption::gated_source_pods;
+use crate::cluster::observe::adoption::helm_revisions;
+use crate::cluster::observe::adoption::source_pods;
+use crate::cluster::observe::adoption::source_workload;
+use crate::cluster::observe::adoption::workload_api;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::RELEASE_EDITED;
@@ -43,7 +50,7 @@ pub(crate) async fn helm_edits(
         return Ok(Vec::new());
     };
     let mut edits: Vec<(Secret, Secret)> = Vec::new();
-    for secret in cluster.helm_revisions(release).await? {
+    for secret in helm_revisions(cluster, release).await? {
         let edited = helm_release::without_source(
             credential_secrets::bytes(&secret, RELEASE_KEY),
             &adoption.source,
@@ -69,13 +76,13 @@ pub(crate) async fn detach_source(
 ) -> Result<(), Fault> {
     let (source, mut patch) = (&adoption.source, detach_patch(name));
     for (existing, desired) in helm_edits(cluster, adoption).await? {
-        cluster.write_secret(Some(&existing), &desired).await?;
+        write_secret(cluster, Some(&existing), &desired).await?;
         patch["metadata"]["annotations"][RELEASE_EDITED] = "true".into();
     }
 
     for workload in source.workloads() {
         patch_if_exists(
-            &cluster.workload_api(workload),
+            &workload_api(cluster, workload),
             workload.kind_and_name().1,
             &patch,
         )
@@ -109,8 +116,8 @@ pub(crate) async fn fence_source(
         Some(fence_patch(adoption, workload))
     })
     .await?;
-    let pods = cluster.source_pods(source).await?;
-    cluster.check_fence(fence).await?;
+    let pods = source_pods(cluster, source).await?;
+    check_fence(cluster, fence).await?;
     for (_, pod) in pods.iter().filter(|(id, pod)| {
         adoption.stopped.contains(id) && pod.metadata.deletion_timestamp.is_none()
     }) {
@@ -156,7 +163,7 @@ pub(crate) async fn gate_source(
 
 /// A pod keeps its gate when the template loses it.
 pub(crate) async fn delete_gated_pods(cluster: &Cluster, adoption: &Adoption) -> Result<(), Fault> {
-    for pod in cluster.gated_source_pods(&adoption.source).await? {
+    for pod in gated_source_pods(cluster, &adoption.source).await? {
         delete_old_pod(cluster, &pod).await?;
     }
     Ok(())
@@ -183,16 +190,16 @@ async fn patch_workloads(
     build: impl Fn(&SourceWorkload, &Value) -> Option<Value>,
 ) -> Result<(), Fault> {
     for workload in adoption.source.workloads() {
-        let Some(live) = cluster.source_workload(workload).await? else {
+        let Some(live) = source_workload(cluster, workload).await? else {
             continue;
         };
         let Some(mut patch) = build(workload, &live) else {
             continue;
         };
-        cluster.check_fence(fence).await?;
+        check_fence(cluster, fence).await?;
         patch["metadata"]["resourceVersion"] = live["metadata"]["resourceVersion"].clone();
         patch_if_exists(
-            &cluster.workload_api(workload),
+            &workload_api(cluster, workload),
             workload.kind_and_name().1,
             &patch,
         )

@@ -18,7 +18,13 @@ use crate::adopt::plan::advice::surroundings::Surroundings;
 use crate::adopt::plan::namespace_objects::NamespaceObjects;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::adoption;
+use crate::cluster::observe::adoption::helm_revisions;
+use crate::cluster::observe::adoption::source_owner;
+use crate::cluster::observe::adoption::source_workload;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::preflight::network_policies;
+use crate::cluster::observe::preflight::network_policies::other_policy_apis;
 use crate::ensemble::Ensemble;
 use crate::ensemble::adoption::source::Source;
 use crate::ensemble::intent::labels::Labels;
@@ -32,11 +38,11 @@ pub(crate) async fn surroundings(
 ) -> Result<Surroundings, Fault> {
     let mut workloads = Vec::new();
     for workload in source.workloads() {
-        workloads.extend(cluster.source_workload(workload).await?);
+        workloads.extend(source_workload(cluster, workload).await?);
     }
     // The preflight reports an owner that cannot be read.
     let owner = match &source.owner {
-        Some(owner) => cluster.source_owner(owner).await.unwrap_or_default(),
+        Some(owner) => source_owner(cluster, owner).await.unwrap_or_default(),
         None => None,
     };
     Ok(Surroundings {
@@ -67,7 +73,7 @@ pub(crate) async fn namespace_objects(
 }
 
 async fn newest_revision(cluster: &Cluster, name: &str) -> Result<Option<Release>, Fault> {
-    let revisions = cluster.helm_revisions(name).await?;
+    let revisions = helm_revisions(cluster, name).await?;
     let newest = revisions
         .iter()
         .max_by_key(|it| label(&it.metadata, "version").and_then(|it| it.parse::<u64>().ok()));
@@ -91,7 +97,7 @@ pub(crate) async fn source_controllers(
 ) -> Result<Controllers, Fault> {
     Ok(Controllers {
         owner_exists: match &around.source.owner {
-            Some(owner) => cluster.owner_exists(owner).await?,
+            Some(owner) => adoption::owner_exists(cluster, owner).await?,
             None => false,
         },
         is_suspended: match around.gitops() {
@@ -122,7 +128,7 @@ pub(crate) async fn policy_effects(
     let mut effects = local_effects(around, ensemble, old);
     let api: Api<Namespace> = Api::all(cluster.client.clone());
     match (
-        cluster.policies(&Scope::default()).await,
+        network_policies::policies(cluster, &Scope::default()).await,
         api.get(&cluster.namespace).await,
     ) {
         (Some(mut all), Ok(namespace)) => {
@@ -141,7 +147,7 @@ pub(crate) async fn policy_effects(
                 .to_owned(),
         ),
     }
-    let apis = cluster.other_policy_apis().await;
+    let apis = other_policy_apis(cluster).await;
     effects
         .unexamined
         .extend(apis.iter().map(|it| format!("the policies of {it}")));

@@ -9,6 +9,7 @@ use crate::adopt::cluster::names::delete_records;
 use crate::adopt::cluster::names::endpoints_denial;
 use crate::adopt::manifest::trials::TRIAL;
 use crate::cluster::Cluster;
+use crate::cluster::change::apply::one_object::apply_one;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
@@ -27,18 +28,14 @@ pub(crate) async fn add_test_record(
     uses_endpoints: bool,
 ) -> Result<Option<Fault>, Fault> {
     let (records, options) = ([record], ApplyOptions::default());
-    (service.metadata, _) = cluster.apply_one(&service, options).await?;
-    cluster
-        .apply_one(&endpoint_slice(&service, &records), options)
-        .await?;
+    (service.metadata, _) = apply_one(cluster, &service, options).await?;
+    apply_one(cluster, &endpoint_slice(&service, &records), options).await?;
     if !uses_endpoints {
         return Ok(None);
     }
     let denial = endpoints_denial(cluster, &service, &records).await?;
     if denial.is_none() {
-        cluster
-            .apply_one(&endpoints(&service, &records), options)
-            .await?;
+        apply_one(cluster, &endpoints(&service, &records), options).await?;
     }
     Ok(denial)
 }

@@ -5,9 +5,13 @@ use k8s_openapi::api::core::v1::Service;
 
 use crate::adopt::manifest::restored_service::restored_service;
 use crate::adopt::workflow::options::AdoptOptions;
+use crate::cluster::change::apply::one_object::apply_one;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::Precondition;
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::change::write_desired_state::set_intent;
+use crate::cluster::observe::inheritance;
+use crate::cluster::observe::inheritance::inheritances_from;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::lease::ChangeLease;
@@ -34,11 +38,9 @@ impl Healing {
         if recorded.is_some_and(|it| it.adoption_record().is_in_progress()) {
             return Ok(None);
         }
-        let heirs = cluster.heirs().await;
+        let heirs = inheritance::heirs(cluster).await;
         let name = recorded.map(|it| &it.name).or(options.name.as_ref());
-        let all = cluster
-            .inheritances_from(options.source.as_str(), &heirs)
-            .await?;
+        let all = inheritances_from(cluster, options.source.as_str(), &heirs).await?;
         let Some((stored, found)) = all
             .into_iter()
             .find(|(it, _)| name.is_none_or(|name| *name == it.name))
@@ -91,7 +93,7 @@ impl Healing {
             let (seen, current) = require_intent(context, &desired.name, "change").await?;
             if current != self.stored
                 || !lease.is_held_in(&seen)
-                || cluster.set_intent(&seen, &desired, &seen.leaving).await? == Written::Stale
+                || set_intent(cluster, &seen, &desired, &seen.leaving).await? == Written::Stale
             {
                 return Err(options.refusal("another command has changed its adoption"));
             }
@@ -103,7 +105,7 @@ impl Healing {
             ..ApplyOptions::default()
         };
         for service in &self.services {
-            cluster.apply_one(service, how).await?;
+            apply_one(cluster, service, how).await?;
         }
         Ok(())
     }

@@ -7,7 +7,10 @@ use crate::adopt::cluster::surroundings::namespace_objects;
 use crate::adopt::manifest::inherited_names::as_before_pinning;
 use crate::adopt::plan::inspection::InspectedServer;
 use crate::adopt::plan::inspection::Inspection;
+use crate::cluster::observe::adoption::source_workload;
+use crate::cluster::observe::observe_any;
 use crate::cluster::server::probe_options::ProbeOptions;
+use crate::cluster::server::running_config::running_config;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found;
 use crate::engine::four_letter::require_probe_permission;
@@ -25,7 +28,7 @@ pub(super) async fn inspect(
     name: &EnsembleName,
 ) -> Result<Inspection, Error> {
     let cluster = context.cluster;
-    let Some(seen) = Box::pin(cluster.observe_any(name, ProbeOptions::default())).await? else {
+    let Some(seen) = Box::pin(observe_any(cluster, name, ProbeOptions::default())).await? else {
         return Err(not_found(context, name).await);
     };
     let refusal = |why: &str| {
@@ -69,7 +72,7 @@ pub(super) async fn inspect(
             _ => None,
         });
         let object = match &workload {
-            Some(workload) => cluster.source_workload(workload).await?,
+            Some(workload) => source_workload(cluster, workload).await?,
             None => None,
         };
         Ok(InspectedServer {
@@ -77,7 +80,7 @@ pub(super) async fn inspect(
             facts: facts.clone(),
             version: response.version,
             is_standalone: response.mode == Mode::Standalone,
-            config: cluster.running_config(facts).await?,
+            config: running_config(cluster, facts).await?,
             workload: workload.zip(object),
         })
     };

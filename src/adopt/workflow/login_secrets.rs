@@ -4,6 +4,8 @@ use k8s_openapi::api::core::v1::Secret;
 
 use crate::adopt::manifest::servers::quorum_login_secret;
 use crate::adopt::plan::source_logins::SourceLogins;
+use crate::cluster::change::secret_writes::register_secrets;
+use crate::cluster::change::secret_writes::write_secret;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::error::Error;
@@ -60,14 +62,12 @@ pub(super) async fn store(
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
     let missing = missing_secrets(context, logins, ensemble).await?;
-    context
-        .cluster
-        .register_secrets(&ensemble.name, |names| {
-            names.extend(missing.iter().filter_map(|it| it.metadata.name.clone()));
-        })
-        .await?;
+    register_secrets(context.cluster, &ensemble.name, |names| {
+        names.extend(missing.iter().filter_map(|it| it.metadata.name.clone()));
+    })
+    .await?;
     for secret in &missing {
-        context.cluster.write_secret(None, secret).await?;
+        write_secret(context.cluster, None, secret).await?;
     }
     Box::pin(required_secrets::ensure(context, ensemble, false)).await
 }

@@ -13,6 +13,9 @@ use crate::adopt::manifest::trials::image_puller;
 use crate::adopt::workflow::options::AdoptOptions;
 use crate::backup::take_safety_backup;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::adoption::joined_server;
+use crate::cluster::observe::adoption::source_pods;
+use crate::cluster::server::running_config;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::ids_and_passwords::change_id;
@@ -45,14 +48,13 @@ pub(super) async fn test_dns(
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
     let (cluster, adoption) = (context.cluster, ensemble.adoption_record());
-    let pods = cluster.source_pods(&adoption.source).await?;
+    let pods = source_pods(cluster, &adoption.source).await?;
     let target = pods
         .iter()
         .find_map(|(_, pod)| Some((object_facts::pod(pod), pod.status.as_ref()?.pod_ip.clone()?)));
     let (old_pod, address) =
         target.ok_or_else(|| options.refusal("none of its pods is running"))?;
-    let pod = cluster
-        .joined_server(&adoption.source.name)
+    let pod = joined_server(cluster, &adoption.source.name)
         .await?
         .unwrap_or(old_pod);
     let hostname = format!("test-{}", change_id()?);
@@ -73,7 +75,10 @@ pub(super) async fn test_dns(
     .await?;
     let resolved = poll::within(DNS_TIMEOUT, || async {
         tokio::time::sleep(Duration::from_secs(1)).await;
-        Ok::<_, Error>(Some(cluster.resolves(&pod, &host).await?).filter(|it| *it != Some(false)))
+        Ok::<_, Error>(
+            Some(running_config::resolves(cluster, &pod, &host).await?)
+                .filter(|it| *it != Some(false)),
+        )
     })
     .await;
     delete_trials(cluster, &ensemble.name, &adoption).await?;

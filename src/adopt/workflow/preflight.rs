@@ -36,6 +36,8 @@ use crate::adopt::workflow::inspection::inspect;
 use crate::adopt::workflow::login_secrets;
 use crate::adopt::workflow::options::AdoptOptions;
 use crate::backup::require_references;
+use crate::cluster::change::delete::owned_objects;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::ensemble::Ensemble;
@@ -468,11 +470,11 @@ async fn name_conflict(
         return Ok(Some(conflict));
     }
     let (cluster, name) = (context.cluster, &ensemble.name);
-    let found = cluster.preflight(name, &|_| ensemble.clone()).await?;
+    let found = preflight(cluster, name, &|_| ensemble.clone()).await?;
     if let Some(conflict) = naming::conflict(ensemble, found.existing) {
         return Ok(Some(conflict));
     }
-    let is_taken = !cluster.owned_objects(name).await?.is_empty()
+    let is_taken = !owned_objects(cluster, name).await?.is_empty()
         || cluster.get::<ConfigMap>(&name.adoption()).await?.is_some()
         || cluster.get::<Service>(&name.adoption()).await?.is_some()
         || cluster
@@ -490,10 +492,7 @@ async fn name_conflict(
 async fn check_new_objects(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
     require_references(context, ensemble).await?;
     required_secrets::check(context, ensemble).await?;
-    let mut found = context
-        .cluster
-        .preflight(&ensemble.name, &|_| ensemble.clone())
-        .await?;
+    let mut found = preflight(context.cluster, &ensemble.name, &|_| ensemble.clone()).await?;
     let adoption = ensemble.adoption_record();
     // The quota must also have room for the servers that exist only during the adoption.
     let seats =

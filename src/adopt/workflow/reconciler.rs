@@ -18,9 +18,16 @@ use crate::adopt::plan::AdoptRun;
 use crate::adopt::workflow::long_steps;
 use crate::adopt::workflow::options::AdoptOptions;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::lease_and_fencing::check_fence;
+use crate::cluster::change::write_desired_state::set_intent;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::adoption::changing_workload;
 use crate::cluster::observe::adoption::new_servers;
+use crate::cluster::observe::adoption::old_servers;
+use crate::cluster::observe::observe;
+use crate::cluster::observe::watch::watch_pods;
 use crate::cluster::server::probe_options::ProbeOptions;
+use crate::cluster::server::running_config::has_vote_on_disk;
 use crate::engine::Context;
 use crate::engine::driver::control_loop::Decision;
 use crate::engine::driver::control_loop::Reconciler;
@@ -66,7 +73,7 @@ pub(super) async fn drive(
     steps: &RefCell<Vec<AdoptStep>>,
 ) -> Result<Observed, Error> {
     let (pace, waiting_for) = (
-        Pace::with_notifications(context.cluster.watch_pods(name)),
+        Pace::with_notifications(watch_pods(context.cluster, name)),
         RefCell::default(),
     );
     let puller = TemporaryPod::new(context, name);
@@ -141,11 +148,11 @@ impl Reconciler for AdoptReconciler<'_> {
 
     async fn decide(&mut self) -> Result<Decision<Self>, Error> {
         let (context, at) = (self.context, Instant::now());
-        let seen = match Box::pin(context.cluster.observe(self.name, ProbeOptions::default())).await
-        {
-            Ok(seen) => seen.filter(|it| self.lease.is_held_in(it)),
-            Err(fault) => return self.retry_after(fault),
-        };
+        let seen =
+            match Box::pin(observe(context.cluster, self.name, ProbeOptions::default())).await {
+                Ok(seen) => seen.filter(|it| self.lease.is_held_in(it)),
+                Err(fault) => return self.retry_after(fault),
+            };
         let Some((ensemble, seen)) = seen.and_then(|it| Some((it.ensemble()?.clone(), it))) else {
             return Err(self.options.refusal("another command has taken over"));
         };
@@ -159,7 +166,7 @@ impl Reconciler for AdoptReconciler<'_> {
                 .await
                 .map_or_else(|fault| self.retry_after(fault), |()| Ok(Decision::Wait));
         }
-        let old = match Box::pin(context.cluster.old_servers(&adoption.source)).await {
+        let old = match Box::pin(old_servers(context.cluster, &adoption.source)).await {
             Ok(old) => old,
             Err(fault) => return self.retry_after(fault),
         };
@@ -260,7 +267,7 @@ impl AdoptReconciler<'_> {
                 .get(&ServerId::any(*id))
                 .and_then(|it| it.pod.as_ref())
             {
-                server.has_vote_on_disk = self.context.cluster.has_vote_on_disk(pod, *id).await;
+                server.has_vote_on_disk = has_vote_on_disk(self.context.cluster, pod, *id).await;
             }
         }
     }
@@ -282,13 +289,13 @@ impl AdoptReconciler<'_> {
             self.routing_changed = None;
         }
         let mut outcome =
-            executor::outcome_of(cluster.check_fence(self.lease.fence_token(&id)).await)?;
+            executor::outcome_of(check_fence(cluster, self.lease.fence_token(&id)).await)?;
         if matches!(outcome, StepOutcome::Done) {
             outcome = Box::pin(self.act(step, observation)).await?;
         }
         if matches!(outcome, StepOutcome::Done) && next != *ensemble {
             outcome = executor::outcome_of_intent_write(
-                cluster.set_intent(seen, &next, &seen.leaving).await,
+                set_intent(cluster, seen, &next, &seen.leaving).await,
             )?;
         }
         if let (StepOutcome::Done, AdoptStep::StopSource { servers }) = (&outcome, step) {
@@ -342,7 +349,8 @@ impl AdoptReconciler<'_> {
             AdoptStep::Commit | AdoptStep::CloseSource { .. }
                 if adoption.can_undo() && adoption.stopped.is_empty() =>
             {
-                if let Some(workload) = context.cluster.changing_workload(&adoption.source).await? {
+                if let Some(workload) = changing_workload(context.cluster, &adoption.source).await?
+                {
                     return Err(self.options.refusal(&format!(
                         "{workload} was scaled, or has not finished a rollout"
                     )));

@@ -15,9 +15,15 @@ use crate::adopt::workflow::options::AdoptOptions;
 use crate::cluster::Cluster;
 use crate::cluster::change::delete;
 use crate::cluster::change::delete::OwnedObject;
+use crate::cluster::change::delete::owned_objects;
+use crate::cluster::change::delete::remaining_pods;
 use crate::cluster::change::lease_and_fencing::Fence;
+use crate::cluster::change::lease_and_fencing::check_fence;
+use crate::cluster::change::server_creation_and_removal::remove_all;
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::change::write_desired_state::set_intent;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::adoption::old_servers;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::lease::ChangeLease;
@@ -77,13 +83,13 @@ pub(super) async fn undo(
         ..options.remembered_in(ensemble.clone()).adoption_record()
     };
     if !lease.is_held_in(&seen)
-        || cluster
-            .set_intent(
-                &seen,
-                &ensemble.with_adoption(adoption.clone()),
-                &seen.leaving,
-            )
-            .await?
+        || set_intent(
+            cluster,
+            &seen,
+            &ensemble.with_adoption(adoption.clone()),
+            &seen.leaving,
+        )
+        .await?
             == Written::Stale
     {
         return Err(options.refusal("another command has taken over"));
@@ -102,9 +108,9 @@ pub(super) async fn undo(
         Some(_) => delete_remaining(cluster, &adoption, fence).await,
         // The intent is deleted after the last step, so that another run can continue until then.
         None => {
-            let objects = cluster.owned_objects(name).await?;
-            cluster.check_fence(fence).await?;
-            cluster.remove_all(&objects).await.map(Some)
+            let objects = owned_objects(cluster, name).await?;
+            check_fence(cluster, fence).await?;
+            remove_all(cluster, &objects).await.map(Some)
         }
     };
     for step in undo_steps(&adoption).iter().map(Some).chain([None]) {
@@ -139,12 +145,12 @@ async fn unpin_names(
         if service.is_headless {
             restore_selector(cluster, name, fence).await?;
             tokio::time::sleep(SELECTOR_DELAY).await;
-            cluster.check_fence(fence).await?;
+            check_fence(cluster, fence).await?;
             delete_records(cluster, name).await?;
         }
     }
     tokio::time::sleep(dns_delay).await;
-    cluster.check_fence(fence).await?;
+    check_fence(cluster, fence).await?;
     cluster
         .delete_if_labelled::<Service>(&fence.name.inherited_service(), ADOPTING)
         .await
@@ -156,12 +162,12 @@ async fn delete_remaining(
     adoption: &Adoption,
     fence: Fence<'_>,
 ) -> Result<Option<()>, Fault> {
-    let objects = cluster.owned_objects(fence.name).await?;
-    cluster.check_fence(fence).await?;
+    let objects = owned_objects(cluster, fence.name).await?;
+    check_fence(cluster, fence).await?;
     if !adoption.stopped.is_empty() {
         delete_gated_pods(cluster, adoption).await?;
     }
-    let has_pods = !cluster.remaining_pods(fence.name).await?.is_empty();
+    let has_pods = !remaining_pods(cluster, fence.name).await?.is_empty();
     let others: Vec<OwnedObject> = objects
         .into_iter()
         .filter(|it| it.kind != delete::Kind::ConfigMap || it.name != fence.name.intent())
@@ -170,14 +176,13 @@ async fn delete_remaining(
         .iter()
         .filter(|it| !it.going && (!has_pods || it.kind == delete::Kind::StatefulSet))
     {
-        cluster.remove(object, false).await?;
+        delete::remove(cluster, object, false).await?;
     }
     if has_pods || !others.is_empty() {
         return Ok(None);
     }
     if !adoption.stopped.is_empty()
-        && cluster
-            .old_servers(&adoption.source)
+        && old_servers(cluster, &adoption.source)
             .await?
             .values()
             .any(|it| it.serving.is_none() && !it.is_fenced)

@@ -6,7 +6,15 @@ use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
 
+use crate::cluster::change::secret_writes;
+use crate::cluster::change::secret_writes::delete_secret;
+use crate::cluster::change::secret_writes::edit_registry;
+use crate::cluster::change::secret_writes::register_secrets;
+use crate::cluster::observe::client_secrets::client_secrets;
+use crate::cluster::observe::client_secrets::for_client;
+use crate::cluster::observe::client_secrets::secret_registry;
 use crate::cluster::observe::security_state::TlsSecrets;
+use crate::cluster::observe::security_state::tls_secrets;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -71,7 +79,7 @@ pub(crate) async fn changes(
     if !has_tls && dropped.is_empty() {
         return Ok(Vec::new());
     }
-    let mut registered = cluster.secret_registry(name).await?;
+    let mut registered = secret_registry(cluster, name).await?;
     let mut all: Vec<Change> = dropped
         .intersection(&registered.names)
         .map(|it| change(Action::Delete, it, "copies stay valid until they expire"))
@@ -84,7 +92,7 @@ pub(crate) async fn changes(
     if let Some(seen) = seen
         && let Some(current) = seen.ensemble().filter(|it| it.security.stage().is_on())
     {
-        let mut secrets = cluster.tls_secrets(&cluster.namespace, current).await?;
+        let mut secrets = tls_secrets(cluster, &cluster.namespace, current).await?;
         let steps = simulate(current, &mut secrets, Rotation::Due, cluster.api_time())?;
         all.extend(steps.iter().map(|it| {
             change(
@@ -146,7 +154,7 @@ pub(crate) async fn apply(
     if !ensemble.security.stage().is_on() {
         return Ok(());
     }
-    let mut secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+    let mut secrets = tls_secrets(cluster, &cluster.namespace, ensemble).await?;
     if !simulate(ensemble, &mut secrets, Rotation::Due, cluster.api_time())?.is_empty() {
         let servers = CertificateRun {
             context,
@@ -155,7 +163,7 @@ pub(crate) async fn apply(
             waits: true,
         };
         Box::pin(servers.run(timeout)).await?;
-        secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+        secrets = tls_secrets(cluster, &cluster.namespace, ensemble).await?;
     }
     if ensemble.security.tls.is_on() {
         Box::pin(issue_clients(context, declaration, &secrets)).await?;
@@ -182,11 +190,9 @@ pub(crate) async fn current(
     if !seen.ensemble().is_some_and(|it| it.security.tls.is_on()) {
         return Ok(BTreeMap::new());
     }
-    let mut registered = context.cluster.secret_registry(&seen.name).await?;
+    let mut registered = secret_registry(context.cluster, &seen.name).await?;
     for record in std::mem::take(&mut registered.custom) {
-        let found = context
-            .cluster
-            .for_client(&record)
+        let found = for_client(context.cluster, &record)
             .get::<Secret>(&record.name)
             .await;
         if matches!(found, Ok(None)) {
@@ -230,8 +236,13 @@ async fn read_clients(
 ) -> Result<(Vec<ClientSecret>, BTreeMap<String, Secret>), Error> {
     registered.custom.retain(|it| it.namespace.is_none());
     let cluster = context.cluster;
-    let (clients, objects) =
-        Box::pin(cluster.client_secrets(&cluster.namespace, name, Some(&registered))).await;
+    let (clients, objects) = Box::pin(client_secrets(
+        cluster,
+        &cluster.namespace,
+        name,
+        Some(&registered),
+    ))
+    .await;
     match clients.unknown_reason() {
         Some(why) => Err(Error::new(Kind::Cluster, why)
             .hint("client certificates need a Role from `kubectl zk rbac` without --ensemble")),
@@ -303,7 +314,7 @@ async fn issue_clients(
     secrets: &TlsSecrets,
 ) -> Result<(), Error> {
     let (cluster, ensemble) = (context.cluster, &declaration.ensemble);
-    let registered = cluster.secret_registry(&ensemble.name).await?;
+    let registered = secret_registry(cluster, &ensemble.name).await?;
     let (clients, objects) = read_clients(context, &ensemble.name, registered).await?;
     let (stored, now) = (secrets.certificates(ensemble), cluster.api_time());
     for it in issuances(
@@ -319,7 +330,7 @@ async fn issue_clients(
             // The write is conditional, so it cannot bring back the Secret of a user deleted meanwhile.
             let existing = &objects[&client.name];
             let renewed = issue(renewed_trust(&stored, client, now))?.stored_in(existing);
-            cluster.write_secret(Some(existing), &renewed).await?;
+            secret_writes::write_secret(cluster, Some(existing), &renewed).await?;
             let when = match stored.client_problem(client, now) {
                 Some(_) => "now, because the old files no longer work",
                 None => "before the old one expires",
@@ -344,12 +355,10 @@ async fn delete(context: &Context<'_>, ensemble: &EnsembleName, name: &str) -> R
     let cluster = context.cluster;
     let existing: Option<Secret> = cluster.get(name).await?;
     if let Some(secret) = existing.filter(|it| object_facts::is_ours(&it.metadata, ensemble)) {
-        cluster.delete_secret(&secret).await?;
+        delete_secret(cluster, &secret).await?;
         context.ui.status(&format!("deleted Secret {name}"));
     }
-    Ok(cluster
-        .register_secrets(ensemble, |names| names.retain(|it| it != name))
-        .await?)
+    Ok(register_secrets(cluster, ensemble, |names| names.retain(|it| it != name)).await?)
 }
 
 /// Returns a domain whose certificate is about to expire, and has no CA to renew it.
@@ -462,7 +471,7 @@ pub(super) async fn track_other_namespaces(context: &Context<'_>, seen: &Observe
         }
     };
     if expiry != registry.expiry
-        && let Err(fault) = context.cluster.edit_registry(&seen.name, replace).await
+        && let Err(fault) = edit_registry(context.cluster, &seen.name, replace).await
     {
         context.ui.warning(&format!(
             "the expiry of the client Secrets is not recorded: {fault}"

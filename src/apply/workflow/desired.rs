@@ -5,6 +5,7 @@ use ring::digest::digest;
 
 use crate::apply::flags::ensemble_file::EnsembleFile;
 use crate::apply::flags::ensemble_file::Spec;
+use crate::cluster::change::admission_dry_run::default_storage_class;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::fit_cpu_request;
 use crate::engine::cluster_defaults::with_cluster_defaults;
@@ -187,7 +188,7 @@ async fn default_class(
     present: &str,
 ) -> Result<String, Error> {
     let keep = format!("to keep the disks, set `storageClass: {present}` in the file");
-    let class = context.cluster.default_storage_class(draft).await;
+    let class = default_storage_class(context.cluster, draft).await;
     let class = class.map_err(|fault| Error::from(fault).hint(keep.clone()))?;
     class.ok_or_else(|| {
         let text = format!(

@@ -9,6 +9,9 @@ use crate::apply::workflow::options::Bootstrap;
 use crate::apply::workflow::preflight::has_data;
 use crate::apply::workflow::schedule;
 use crate::backup::ScheduleFlags;
+use crate::cluster::change::backup_schedule::apply_schedule;
+use crate::cluster::change::backup_schedule::delete_schedule_object;
+use crate::cluster::change::backup_schedule::existing_schedule_objects;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::suggestion::command;
@@ -69,7 +72,7 @@ async fn find_newest(
 ) -> Result<Option<String>, Error> {
     let (cluster, name) = (context.cluster, &ensemble.name);
     let account = async || {
-        let objects = cluster.existing_schedule_objects(name).await;
+        let objects = existing_schedule_objects(cluster, name).await;
         objects.map(|all| {
             all.into_iter()
                 .find(|it| it.account_annotations().is_some())
@@ -77,16 +80,14 @@ async fn find_newest(
     };
     let is_temporary = account().await?.is_none();
     if is_temporary {
-        cluster
-            .apply_schedule(&[json!(schedule.service_account())])
-            .await?;
+        apply_schedule(cluster, &[json!(schedule.service_account())]).await?;
     }
     let pod = TemporaryPod::new(context, name);
     let search = Box::pin(pod.try_out(ensemble, schedule.search_pod(ensemble), timeout));
     let ended = pod.remove_after(search).await;
     // A failure here must not hide a backup. The schedule takes over an account that stays.
     if is_temporary && let Ok(Some(account)) = account().await {
-        let _ = cluster.delete_schedule_object(&account).await;
+        let _ = delete_schedule_object(cluster, &account).await;
     }
     let why = match ended? {
         (Stage::Done, file) => return Ok(Some(file).filter(|it| !it.is_empty())),

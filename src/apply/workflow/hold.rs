@@ -17,6 +17,7 @@ use crate::apply::workflow::scripts;
 use crate::apply::workflow::users;
 use crate::backup::ScheduleFlags;
 use crate::cluster::change::compare::CompareMethod;
+use crate::cluster::change::compare::compare;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
@@ -169,7 +170,7 @@ async fn may_restart(
         goal.with_kept_config(kept.as_ref()),
         CompareMethod::DryRun { force: false },
     );
-    let compared = Box::pin(context.cluster.compare(&goal, method)).await;
+    let compared = Box::pin(compare(context.cluster, &goal, method)).await;
     seen.members.values().any(Member::has_outdated_pod)
         || !compared.is_ok_and(|all| all.iter().all(|it| it.template.is_none()))
 }

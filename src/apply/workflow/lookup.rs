@@ -1,5 +1,7 @@
 //! Finds the ensemble of a file, and words the refusal to configure it.
 
+use crate::cluster::observe;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
@@ -15,14 +17,23 @@ pub(crate) async fn observe(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> Result<Option<Observed>, Error> {
-    let seen = Box::pin(context.cluster.observe(name, ProbeOptions::default())).await?;
+    let seen = Box::pin(observe::observe(
+        context.cluster,
+        name,
+        ProbeOptions::default(),
+    ))
+    .await?;
     if seen
         .as_ref()
         .is_some_and(|it| observation_refusal(it).is_none())
     {
         return Ok(seen);
     }
-    if context.cluster.intent(name).await?.0 == Intent::Absent {
+    if minimal_pod_observation::intent(context.cluster, name)
+        .await?
+        .0
+        == Intent::Absent
+    {
         return Ok(None);
     }
     Ok(Some(

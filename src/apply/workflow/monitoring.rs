@@ -5,6 +5,7 @@ use std::time::Duration;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::cluster::observe::client_secrets::secret_registry;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -149,7 +150,7 @@ async fn compare(context: &Context<'_>, declaration: &Declaration) -> Result<Com
     };
     if expiry.is_some() && ensemble.security.admits_by_certificate() {
         // Nothing renews the client Secrets in other namespaces.
-        let clients = context.cluster.secret_registry(name).await?.expiry;
+        let clients = secret_registry(context.cluster, name).await?.expiry;
         expiry = clients.into_values().chain(expiry).min();
     }
     let labels = declaration.monitoring.clone().unwrap_or_default();

@@ -15,6 +15,8 @@ use crate::apply::workflow::options::ApplyFlags;
 use crate::apply::workflow::options::Bootstrap;
 use crate::apply::workflow::repairs;
 use crate::apply::workflow::survey::Survey;
+use crate::cluster::change::disk_move::disks_to_replace;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::engine::lease::check_conflict;
 use crate::engine::leftover_hints::retained_volume_hints;
@@ -74,7 +76,7 @@ pub(super) async fn check_flags(
     let moves_disks = seen.is_some_and(Observed::is_moving_disks)
         || current.storage != desired.storage
             && !survey.has_unused_claims
-            && !Box::pin(cluster.disks_to_replace(desired))
+            && !Box::pin(disks_to_replace(cluster, desired))
                 .await?
                 .is_empty();
     let mut risks = consent::risks(previous, current, desired, &survey.users, moves_disks);
@@ -277,10 +279,7 @@ pub(super) async fn check_bootstrap(
 
 /// Whether a claim of the ensemble has been part of a quorum.
 pub(super) async fn has_data(context: &Context<'_>, name: &EnsembleName) -> Result<bool, Error> {
-    let found = context
-        .cluster
-        .preflight(name, &|_| Ensemble::new(name.clone()))
-        .await?;
+    let found = preflight(context.cluster, name, &|_| Ensemble::new(name.clone())).await?;
     Ok(found
         .existing
         .claims

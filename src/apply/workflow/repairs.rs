@@ -12,7 +12,10 @@ use crate::apply::workflow::options::ApplyFlags;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::State;
+use crate::cluster::change::compare::compare;
+use crate::cluster::change::update::apply_changed;
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::change::write_desired_state::edit_intents;
 use crate::engine::Context;
 use crate::engine::lease::ChangeLease;
 use crate::engine::quorum_wait;
@@ -74,7 +77,7 @@ pub(super) async fn find(
     else {
         return Ok(Repairs::default());
     };
-    let compared = Box::pin(context.cluster.compare(current, CompareMethod::Reading)).await?;
+    let compared = Box::pin(compare(context.cluster, current, CompareMethod::Reading)).await?;
     let absent = compared.into_iter().filter(|it| it.state == State::Missing);
     let mut repairs = Repairs::of(seen, current, absent.map(|it| it.object).collect());
     repairs.admits_all_clients = may_shut_out
@@ -174,7 +177,7 @@ pub(super) async fn apply(
             .union(&repairs.outdated)
             .cloned()
             .partition(|it| is_policy(it));
-        Box::pin(context.cluster.apply_changed(current, &others, options)).await?;
+        Box::pin(apply_changed(context.cluster, current, &others, options)).await?;
         if !repairs.unmarked.is_empty()
             && Repairs::of(now, current, [].into()).unmarked == repairs.unmarked
         {
@@ -183,13 +186,11 @@ pub(super) async fn apply(
         if repairs.admits_all_clients {
             // Once it is stored, the deletion is held like any manual change, and no update undoes it.
             let open = admitting_all_clients(current);
-            let written = context
-                .cluster
-                .edit_intents(now, current, admitting_all_clients);
+            let written = edit_intents(context.cluster, now, current, admitting_all_clients);
             if Box::pin(written).await? == Written::Stale {
                 return Ok(false);
             }
-            Box::pin(context.cluster.apply_changed(&open, &policy, options)).await?;
+            Box::pin(apply_changed(context.cluster, &open, &policy, options)).await?;
             context.ui.warning(&format!(
                 "NetworkPolicy {} was deleted, and now closes the quorum ports again; {ADMITS_ALL}",
                 now.name
@@ -205,7 +206,7 @@ pub(super) async fn apply(
             )
             .updating_to(Some(current));
             Box::pin(guard.check(now, &Transition::between(current, current))).await?;
-            Box::pin(context.cluster.apply_changed(current, &policy, options)).await?;
+            Box::pin(apply_changed(context.cluster, current, &policy, options)).await?;
         }
         Ok(true)
     };

@@ -24,6 +24,7 @@ use crate::apply::workflow::revert;
 use crate::apply::workflow::schedule;
 use crate::apply::workflow::survey::Mode;
 use crate::apply::workflow::survey::Survey;
+use crate::cluster;
 use crate::cluster::Fault;
 use crate::cluster::LeaseMode;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -458,7 +459,13 @@ impl Run<'_> {
             )
         };
         let free = poll::until(context.fit_timeout(self.flags.timeout, seen), || async {
-            match Box::pin(context.cluster.observe(name, ProbeOptions::nobody())).await {
+            match Box::pin(cluster::observe::observe(
+                context.cluster,
+                name,
+                ProbeOptions::nobody(),
+            ))
+            .await
+            {
                 Err(fault) if fault.is_transient() => Ok(None),
                 now => Ok(now?
                     .is_none_or(|it| !is_held(&it) || step(&it) != step(seen))

@@ -15,6 +15,13 @@ use crate::backup::schedule_documents;
 use crate::backup::schedule_objects;
 use crate::cluster::Env;
 use crate::cluster::change::backup_schedule::OBJECT_COUNT;
+use crate::cluster::change::backup_schedule::apply_schedule;
+use crate::cluster::change::backup_schedule::delete_schedule_object;
+use crate::cluster::change::backup_schedule::existing_schedule_objects;
+use crate::cluster::observe::backup_schedule::existing_schedule;
+use crate::cluster::observe::backup_schedule::registered_secret_names;
+use crate::cluster::observe::backup_schedule::schedule_cron_job;
+use crate::cluster::observe::backup_schedule::schedule_format;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -140,7 +147,7 @@ pub(crate) async fn changes(
         if objects.len() < OBJECT_COUNT {
             details.push("one of the schedule's objects is missing".to_owned());
         } else if ensemble.security.needs_secrets() || encrypts(&schedule.flags) {
-            let existing = Box::pin(cluster.existing_schedule(&cluster.namespace, ensemble)).await;
+            let existing = Box::pin(existing_schedule(cluster, &cluster.namespace, ensemble)).await;
             if existing.is_some_and(|it| !it.access(name).denied.is_empty()) {
                 details.push("the jobs need to read more Secrets".to_owned());
             }
@@ -192,9 +199,9 @@ pub(crate) async fn apply(
             return Ok(false);
         }
     } else {
-        let objects = cluster.existing_schedule_objects(&ensemble.name).await?;
+        let objects = existing_schedule_objects(cluster, &ensemble.name).await?;
         for object in objects.iter().filter(|it| it.is_ours) {
-            cluster.delete_schedule_object(object).await?;
+            delete_schedule_object(cluster, object).await?;
         }
         context.ui.warning(&format!(
             "the backup schedule of ensemble {} is deleted, because its file has no spec.backup",
@@ -248,11 +255,9 @@ async fn write(
     if job.as_ref().and_then(declared_image).as_ref() == Some(&image)
         && Some(image.as_str()) != RELEASE_IMAGE
     {
-        schedule.format = cluster.schedule_format(name).await;
+        schedule.format = schedule_format(cluster, name).await;
     }
-    let registered = cluster
-        .registered_secret_names(&cluster.namespace, name)
-        .await?;
+    let registered = registered_secret_names(cluster, &cluster.namespace, name).await?;
     let mut objects = schedule_documents(&schedule, ensemble, &registered)?;
     if let Some(job) = objects.last_mut() {
         job["metadata"]["annotations"][INHERITED] =
@@ -268,10 +273,10 @@ async fn write(
             error
         ));
         objects.pop();
-        cluster.apply_schedule(&objects).await?;
+        apply_schedule(cluster, &objects).await?;
         return Ok(false);
     }
-    cluster.apply_schedule(&objects).await?;
+    apply_schedule(cluster, &objects).await?;
     context.print_api_warnings();
     context.ui.status(&format!(
         "ensemble/{name}: backups are scheduled at {:?} to {}, with image {image}",
@@ -292,7 +297,7 @@ pub(super) async fn cron_job(
     is_expected: bool,
 ) -> Result<Option<CronJob>, Error> {
     let cluster = context.cluster;
-    match cluster.schedule_cron_job(&cluster.namespace, name).await {
+    match schedule_cron_job(cluster, &cluster.namespace, name).await {
         Err(fault) if fault.is_forbidden() && !is_expected => Ok(None),
         job => Ok(job?),
     }

@@ -9,6 +9,8 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use crate::cluster::Fault;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::State;
+use crate::cluster::change::compare::compare;
+use crate::cluster::change::compare::is_revision_of;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -64,7 +66,7 @@ pub(super) async fn to_keep(
     if config_maps::config(&trial).metadata.name.as_ref() != Some(&first) {
         return Ok(None);
     }
-    let compare = |method| Box::pin(cluster.compare(&trial, method));
+    let compare = |method| Box::pin(compare(cluster, &trial, method));
     let objects = match compare(CompareMethod::DryRun { force: false }).await {
         // The update itself reports these, unless its flags allow for them.
         Err(Fault::Forbidden(_) | Fault::Conflict { .. } | Fault::Invalid(_)) => {
@@ -85,7 +87,7 @@ pub(super) async fn to_keep(
             (None, _) => true,
             // Reverting a failed file returns to the template that this pod still runs.
             (Some((_, template)), Some(revision)) => {
-                match cluster.is_revision_of(revision, template).await {
+                match is_revision_of(cluster, revision, template).await {
                     Err(fault) if fault.is_forbidden() => false,
                     other => other?,
                 }

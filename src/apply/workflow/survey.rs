@@ -30,6 +30,8 @@ use crate::apply::workflow::shared_paths::Shares;
 use crate::apply::workflow::unused_claims;
 use crate::apply::workflow::users;
 use crate::backup::ScheduleFlags;
+use crate::cluster::change::update::largest_disk;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -95,7 +97,7 @@ async fn retained_intent(
         }
         Ensemble::new(name.clone())
     };
-    Box::pin(context.cluster.preflight(name, &desired)).await?;
+    Box::pin(preflight(context.cluster, name, &desired)).await?;
     Ok(retained.into_inner())
 }
 
@@ -117,9 +119,7 @@ async fn keep_grown_disks(
             (stored, &desired::hash(&file.spec)),
             shrinking,
         )
-        && context
-            .cluster
-            .largest_disk(current)
+        && largest_disk(context.cluster, current)
             .await?
             .is_some_and(|it| *asked < it)
     {

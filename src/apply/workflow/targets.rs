@@ -30,9 +30,7 @@ pub(crate) fn locate(
             let text = format!("ensemble {name} in namespace {namespace} is declared twice");
             return Err(Error::new(Kind::Usage, text).hint("remove one of the two documents"));
         }
-        let mut target = cluster.clone();
-        target.namespace.clone_from(namespace);
-        targets.push((target, file));
+        targets.push((cluster.in_namespace(namespace), file));
     }
     Ok(targets)
 }

@@ -6,9 +6,11 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 
 use crate::apply::workflow::lookup::observe;
+use crate::cluster::change::delete;
 use crate::cluster::change::delete::Kind;
 use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::change::delete::owned_object;
+use crate::cluster::change::delete::owned_of_kind;
 use crate::engine::Context;
 use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::Attempt;
@@ -55,15 +57,13 @@ pub(super) async fn remove(
             return Ok(Some(()));
         }
         // The claims go last, because they show an interrupted run what is left to do.
-        let mut objects = cluster
-            .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
-            .await?;
+        let mut objects = owned_of_kind::<StatefulSet>(cluster, name, Kind::StatefulSet).await?;
         if objects.is_empty() && now.members.values().all(|it| it.pod.is_none()) {
             objects = claims;
         }
         for object in &objects {
             // The deletion is conditional, so it spares a claim that has just been bound.
-            match cluster.remove(object, false).await {
+            match delete::remove(cluster, object, false).await {
                 Err(fault) if !fault.is_stale() => return Err(fault.into()),
                 _ => {}
             }

@@ -15,6 +15,9 @@ use crate::apply::plan::consent::Risk;
 use crate::apply::workflow::lookup::refusal;
 use crate::apply::workflow::shared_paths;
 use crate::apply::workflow::shared_paths::Shares;
+use crate::cluster::change::secret_writes::record_applied_ids;
+use crate::cluster::change::secret_writes::write_secret;
+use crate::cluster::observe::security_state;
 use crate::cluster::observe::user_logins::summarize;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
@@ -378,7 +381,7 @@ impl<'a> Roster<'a> {
         let names = users
             .map(|it| name.user_secret(it))
             .chain([name.identity()]);
-        let mut secrets = cluster.secrets(&cluster.namespace, names).await?;
+        let mut secrets = security_state::secrets(cluster, &cluster.namespace, names).await?;
         let identity = secrets.remove(&name.identity()).unwrap_or_default();
         let roster = Self {
             seen,
@@ -492,7 +495,7 @@ impl<'a> Roster<'a> {
                     (PASSWORD_REVISION, Some(revision.as_str())),
                 ];
                 secret = credential_secrets::with_values(&secret, &values);
-                cluster.write_secret(existing, &secret).await?;
+                write_secret(cluster, existing, &secret).await?;
                 let name = ensemble.name.user_secret(user);
                 context
                     .ui
@@ -504,9 +507,7 @@ impl<'a> Roster<'a> {
                 && user_records::applied_ids(&identity, user).is_empty()
             {
                 let id = user_records::current_id(user, &secret);
-                cluster
-                    .record_applied_ids(&identity, user, id.as_slice(), None)
-                    .await?;
+                record_applied_ids(cluster, &identity, user, id.as_slice(), None).await?;
             }
         }
         Ok(())
@@ -593,10 +594,9 @@ impl<'a> Roster<'a> {
                     TrustDomain::Client.ca_secret(&ensemble.name),
                     TrustDomain::Client.server_secret(&ensemble.name),
                 ];
-                let secrets = context
-                    .cluster
-                    .secrets(&context.cluster.namespace, names)
-                    .await?;
+                let secrets =
+                    security_state::secrets(context.cluster, &context.cluster.namespace, names)
+                        .await?;
                 let trusted: Vec<_> = secrets
                     .values()
                     .flat_map(|it| credential_secrets::certificates(it).trusted)

@@ -19,6 +19,7 @@ use crate::archive::compression::decompress;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::LoginPolicy;
+use crate::cluster::server::logins::superuser_login;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
@@ -78,9 +79,7 @@ pub(super) async fn snapshot(
     folder: &Path,
 ) -> Result<ReceivedData, AdminSnapshotError> {
     sync(server).await;
-    let login = context
-        .cluster
-        .superuser_login(name, LoginPolicy::BestEffort);
+    let login = superuser_login(context.cluster, name, LoginPolicy::BestEffort);
     let password = login.await.unwrap_or_default().superuser.into_iter().next();
     let mut last = fetch_snapshot(server, password.as_ref(), allowance, folder).await;
     for _ in 1..TRIES {

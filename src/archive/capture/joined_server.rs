@@ -9,6 +9,8 @@ use crate::archive::capture::observer::MISSING_ZNODE;
 use crate::archive::input_source::BackupSource;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::with_required_login;
+use crate::cluster::server::shell::stream_shell;
 use crate::engine::Context;
 use crate::ensemble::observed::Pod;
 use crate::error::Error;
@@ -33,9 +35,8 @@ pub(super) async fn download(
             format!("cannot copy the data of pod {}", pod.name),
         )
     };
-    let login = cluster
-        .with_required_login(Login::default(), &cluster.namespace, &pod.security)
-        .await?;
+    let login =
+        with_required_login(cluster, Login::default(), &cluster.namespace, &pod.security).await?;
     let dial = cluster.dial(&cluster.namespace);
     let session = Access::new(&*dial, pod, cluster.deadline())
         .with_login(&login)
@@ -58,8 +59,7 @@ pub(super) async fn download(
         progress.count("received", || units::bytes(received));
         written.is_ok()
     };
-    cluster
-        .stream_shell(pod, PACK_SCRIPT, &[], &mut receive)
+    stream_shell(cluster, pod, PACK_SCRIPT, &[], &mut receive)
         .await
         .map_err(|it| Error::from(it).with_other_role("adopt"))?;
     written

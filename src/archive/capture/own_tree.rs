@@ -11,8 +11,11 @@ use crate::archive::capture::observer::receive;
 use crate::archive::capture::timeout_error;
 use crate::archive::reader::Dataset;
 use crate::cluster::observe::data_comparison::znode_count;
+use crate::cluster::observe::third_party::admin_port::admin_port_of;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::quorum_certificate;
+use crate::cluster::server::logins::with_required_login;
 use crate::ensemble::ServerId;
 use crate::ensemble::allowance::seconds;
 use crate::ensemble::observed::Pod;
@@ -46,8 +49,8 @@ impl BackupCapture<'_> {
         let (ui, cluster) = (self.context.ui, self.context.cluster);
         let (source, _) = self.source(false).await;
         let (login, certificate) = futures::try_join!(
-            cluster.with_required_login(Login::default(), &cluster.namespace, &pod.security),
-            cluster.quorum_certificate(&pod.security)
+            with_required_login(cluster, Login::default(), &cluster.namespace, &pod.security),
+            quorum_certificate(cluster, &pod.security)
         )
         .ok()?;
         let dial = cluster.dial(&cluster.namespace);
@@ -67,7 +70,7 @@ impl BackupCapture<'_> {
         let (context, cluster) = (self.context, self.context.cluster);
         let (source, _) = self.source(false).await;
         let dial = cluster.dial(&cluster.namespace);
-        let port = Box::pin(cluster.admin_port_of(&cluster.namespace, pod)).await;
+        let port = Box::pin(admin_port_of(cluster, &cluster.namespace, pod)).await;
         let server = Access::new(&*dial, pod, cluster.deadline()).with_admin_port(port);
         let allowance = seconds(pod.allowance().snapshot);
         let snapshot = admin_server::snapshot(context, self.name, server, allowance, self.folder);

@@ -18,6 +18,9 @@ use crate::cluster::Cluster;
 use crate::cluster::change::delete::Kind;
 use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::change::delete::owned_object;
+use crate::cluster::change::delete::owned_of_kind;
+use crate::cluster::change::delete::remaining_pods;
+use crate::cluster::change::restore_disk;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::preflight::known_identity;
 use crate::cluster::observe::preflight::server_of_disk;
@@ -81,10 +84,8 @@ pub(crate) async fn restore_objects(
     cluster: &Cluster,
     name: &EnsembleName,
 ) -> Result<RestoreObjects, Fault> {
-    let sets = cluster
-        .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
-        .await?;
-    let pods = cluster.remaining_pods(name).await?;
+    let sets = owned_of_kind::<StatefulSet>(cluster, name, Kind::StatefulSet).await?;
+    let pods = remaining_pods(cluster, name).await?;
     let claims: Vec<PersistentVolumeClaim> = cluster.list_own(name).await?;
     let claims = claims
         .into_iter()
@@ -122,7 +123,7 @@ pub(crate) async fn mark_seeded(
     let intent = serde_json::to_string(ensemble);
     let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
     let marks = json!({labels::FOUNDED: seeded.uuid, labels::VOTERS: "1", labels::INTENT: intent});
-    cluster.annotate(claim, &marks).await
+    restore_disk::annotate(cluster, claim, &marks).await
 }
 
 /// Sets the UUID in the identity Secret, and keeps the password.

@@ -10,7 +10,11 @@ use crate::cluster::Cluster;
 use crate::cluster::Connection;
 use crate::cluster::Env;
 use crate::cluster::api_client::kubeconfig;
+use crate::cluster::observe::cluster_inventory;
+use crate::cluster::observe::cluster_inventory::storage_classes;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
+use crate::cluster::observe::third_party::observe_all_third_party;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -106,15 +110,23 @@ async fn from_cluster(
 ) -> Result<Vec<Candidate>, Error> {
     let bare = |name: String| Candidate::new(name, "");
     Ok(match wanted {
-        CandidateKind::Ensembles => cluster.ensembles().await?.iter().map(ensemble).collect(),
+        CandidateKind::Ensembles => cluster_inventory::ensembles(cluster)
+            .await?
+            .iter()
+            .map(ensemble)
+            .collect(),
         CandidateKind::AnyEnsembles => any_ensembles(cluster).await?,
         CandidateKind::Servers => match name {
-            Some(name) => servers(cluster.observe_pods(&name).await?),
+            Some(name) => servers(observe_pods(cluster, &name).await?),
             None => Vec::new(),
         },
-        CandidateKind::Namespaces => cluster.namespaces().await?.into_iter().map(bare).collect(),
+        CandidateKind::Namespaces => cluster_inventory::namespaces(cluster)
+            .await?
+            .into_iter()
+            .map(bare)
+            .collect(),
         CandidateKind::StorageClasses => {
-            let classes = cluster.storage_classes().await?;
+            let classes = storage_classes(cluster).await?;
             classes.into_iter().map(storage_class).collect()
         }
         CandidateKind::Contexts | CandidateKind::Clusters | CandidateKind::Users => Vec::new(),
@@ -126,8 +138,11 @@ async fn any_ensembles(cluster: &Cluster) -> Result<Vec<Candidate>, Error> {
         namespace: Some(cluster.namespace.clone()),
         ..Scope::default()
     };
-    let others = cluster.observe_all_third_party(&scope, ProbeOptions::nobody());
-    let (ours, others) = join!(cluster.ensembles(), timeout(THIRD_PARTY_TIMEOUT, others));
+    let others = observe_all_third_party(cluster, &scope, ProbeOptions::nobody());
+    let (ours, others) = join!(
+        cluster_inventory::ensembles(cluster),
+        timeout(THIRD_PARTY_TIMEOUT, others)
+    );
     let others = others.ok().and_then(Result::ok).unwrap_or_default();
     let mut all: Vec<Candidate> = ours?.iter().chain(&others).map(ensemble).collect();
     all.sort_by(|one, other| one.value.cmp(&other.value));

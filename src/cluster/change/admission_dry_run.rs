@@ -4,7 +4,6 @@
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use kube::ResourceExt as _;
-use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use kube::api::PostParams;
@@ -13,9 +12,7 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::admission::Rejection;
-use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
-use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::manifest::services;
 use crate::manifest::trials;
@@ -44,91 +41,101 @@ impl<K> Admission<K> {
     }
 }
 
-impl Cluster {
-    /// Creates an object in a dry run.
-    pub(crate) async fn admission<K: Object>(&self, object: &K) -> Admission<K> {
-        let dry = PostParams {
-            dry_run: true,
-            ..PostParams::default()
-        };
-        let created = Box::pin(self.api::<K>().create(&dry, object)).await;
-        match created.map_err(Fault::from) {
-            Ok(admitted) => Admission::Admitted(Box::new(admitted)),
-            Err(fault) if fault.is_already_exists() => Admission::NameTaken(fault),
-            Err(fault) if fault.is_quota_exceeded() => Admission::NoRoom(fault),
-            Err(fault) if fault.is_rejection() => Admission::Rejected(fault),
-            Err(fault) => Admission::Unknown(fault),
+/// Creates an object in a dry run.
+pub(crate) async fn admission<K: Object>(cluster: &Cluster, object: &K) -> Admission<K> {
+    let dry = PostParams {
+        dry_run: true,
+        ..PostParams::default()
+    };
+    let created = Box::pin(cluster.api::<K>().create(&dry, object)).await;
+    match created.map_err(Fault::from) {
+        Ok(admitted) => Admission::Admitted(Box::new(admitted)),
+        Err(fault) if fault.is_already_exists() => Admission::NameTaken(fault),
+        Err(fault) if fault.is_quota_exceeded() => Admission::NoRoom(fault),
+        Err(fault) if fault.is_rejection() => Admission::Rejected(fault),
+        Err(fault) => Admission::Unknown(fault),
+    }
+}
+
+/// Like `admission`, for a pod that a controller will create. A webhook, policy or proxy may
+/// object to the user and not to the pod, so its rejection counts only if it admits `usual`, a pod
+/// that is known to be acceptable.
+pub(crate) async fn admission_by_controller(
+    cluster: &Cluster,
+    pod: &Pod,
+    usual: &Pod,
+) -> Admission<Pod> {
+    match admission(cluster, pod).await {
+        Admission::Rejected(fault)
+            if !fault.rejection().is_some_and(Rejection::is_built_in)
+                && (pod == usual || !passes_policies(cluster, usual).await) =>
+        {
+            Admission::Unknown(fault)
+        }
+        admission => admission,
+    }
+}
+
+/// Returns whether the pod is admitted, or is rejected because of a quota.
+pub(crate) async fn passes_policies(cluster: &Cluster, pod: &Pod) -> bool {
+    match admission(cluster, pod).await {
+        Admission::Admitted(_) | Admission::NameTaken(_) | Admission::NoRoom(_) => true,
+        Admission::Rejected(fault) | Admission::Unknown(fault) => {
+            fault.rejection() == Some(Rejection::UnspecifiedResources)
         }
     }
+}
 
-    /// Like `admission`, for a pod that a controller will create. A webhook, policy or proxy may
-    /// object to the user and not to the pod, so its rejection counts only if it admits `usual`, a pod
-    /// that is known to be acceptable.
-    pub(crate) async fn admission_by_controller(&self, pod: &Pod, usual: &Pod) -> Admission<Pod> {
-        match self.admission(pod).await {
-            Admission::Rejected(fault)
-                if !fault.rejection().is_some_and(Rejection::is_built_in)
-                    && (pod == usual || !self.passes_policies(usual).await) =>
-            {
-                Admission::Unknown(fault)
-            }
-            admission => admission,
-        }
+/// Fails unless the object, if there is one, would be admitted.
+pub(crate) async fn admit<K: Object>(cluster: &Cluster, object: Option<K>) -> Result<(), Fault> {
+    let Some(object) = object else {
+        return Ok(());
+    };
+    match admission(cluster, &object).await {
+        Admission::NameTaken(_) => Ok(()),
+        admission => admission.into_result().map(drop),
     }
+}
 
-    /// Returns whether the pod is admitted, or is rejected because of a quota.
-    pub(crate) async fn passes_policies(&self, pod: &Pod) -> bool {
-        match self.admission(pod).await {
-            Admission::Admitted(_) | Admission::NameTaken(_) | Admission::NoRoom(_) => true,
-            Admission::Rejected(fault) | Admission::Unknown(fault) => {
-                fault.rejection() == Some(Rejection::UnspecifiedResources)
-            }
-        }
-    }
+/// Returns the StorageClass that admission gives to a new claim of an ensemble that names none.
+pub(crate) async fn default_storage_class(
+    cluster: &Cluster,
+    ensemble: &Ensemble,
+) -> Result<Option<String>, Fault> {
+    let mut claim = trials::claim(ensemble).unwrap_or_default();
+    claim.metadata.name = Some(format!("{}-default", ensemble.name.disk_trial()));
+    let admitted = admission(cluster, &claim).await.into_result()?;
+    Ok(admitted.spec.and_then(|it| it.storage_class_name))
+}
 
-    /// Fails unless the object, if there is one, would be admitted.
-    pub(crate) async fn admit<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {
-        let Some(object) = object else {
-            return Ok(());
-        };
-        match self.admission(&object).await {
-            Admission::NameTaken(_) => Ok(()),
-            admission => admission.into_result().map(drop),
-        }
+/// Makes the requests with which `create` reads and applies a policy, the latter as a dry run.
+pub(crate) async fn admit_policy(
+    cluster: &Cluster,
+    policy: Option<NetworkPolicy>,
+) -> Result<(), Fault> {
+    if let Some(policy) = policy {
+        let name = policy.name_any();
+        cluster.get::<NetworkPolicy>(&name).await?;
+        let params = PatchParams::apply(labels::MANAGER).force().dry_run();
+        cluster
+            .api::<NetworkPolicy>()
+            .patch(&name, &params, &Patch::Apply(&policy))
+            .await?;
     }
+    Ok(())
+}
 
-    /// Returns the StorageClass that admission gives to a new claim of an ensemble that names none.
-    pub(crate) async fn default_storage_class(
-        &self,
-        ensemble: &Ensemble,
-    ) -> Result<Option<String>, Fault> {
-        let mut claim = trials::claim(ensemble).unwrap_or_default();
-        claim.metadata.name = Some(format!("{}-default", ensemble.name.disk_trial()));
-        let admitted = self.admission(&claim).await.into_result()?;
-        Ok(admitted.spec.and_then(|it| it.storage_class_name))
+/// Applies the client Service in a dry run, if it asks for a node port or an IP family that the
+/// cluster may not have.
+pub(crate) async fn admit_client_service(
+    cluster: &Cluster,
+    ensemble: &Ensemble,
+) -> Result<(), Fault> {
+    if !ensemble.routing.is_default() {
+        let params = PatchParams::apply(labels::MANAGER).force().dry_run();
+        cluster
+            .server_side_apply(&services::client(ensemble), &params)
+            .await?;
     }
-
-    /// Makes the requests with which `create` reads and applies a policy, the latter as a dry run.
-    pub(crate) async fn admit_policy(&self, policy: Option<NetworkPolicy>) -> Result<(), Fault> {
-        if let Some(policy) = policy {
-            let name = policy.name_any();
-            self.get::<NetworkPolicy>(&name).await?;
-            let params = PatchParams::apply(labels::MANAGER).force().dry_run();
-            self.api::<NetworkPolicy>()
-                .patch(&name, &params, &Patch::Apply(&policy))
-                .await?;
-        }
-        Ok(())
-    }
-
-    /// Applies the client Service in a dry run, if it asks for a node port or an IP family that the
-    /// cluster may not have.
-    pub(crate) async fn admit_client_service(&self, ensemble: &Ensemble) -> Result<(), Fault> {
-        if !ensemble.routing.is_default() {
-            let params = PatchParams::apply(labels::MANAGER).force().dry_run();
-            self.server_side_apply(&services::client(ensemble), &params)
-                .await?;
-        }
-        Ok(())
-    }
+    Ok(())
 }

@@ -69,184 +69,187 @@ fn kinds() -> [ApiResource; OBJECT_COUNT] {
     ]
 }
 
-impl Cluster {
-    /// Returns the existing objects that have the schedule's names, in deletion order.
-    pub(crate) async fn existing_schedule_objects(
-        &self,
-        ensemble: &EnsembleName,
-    ) -> Result<Vec<ScheduleObject>, Fault> {
-        let (mut all, mut has_job) = (Vec::new(), false);
-        for kind in kinds().into_iter().rev() {
-            let name = self.schedule_object_name(&kind, ensemble);
-            let Some(existing) = self.dynamic_api(&kind).get_opt(&name).await? else {
-                continue;
-            };
-            let about = existing.metadata;
-            let is_labelled =
-                object_facts::label(&about, labels::MANAGED_BY) == Some(labels::MANAGER);
-            has_job |= is_labelled && kind.kind == "CronJob";
-            let is_ours = match kind.kind.as_str() {
-                // The intent of an ensemble `zk-backup` has that name, too.
-                "ConfigMap" => object_facts::is_ours(&about, ensemble),
-                _ => is_labelled || has_job,
-            };
-            all.insert(
-                0,
-                ScheduleObject {
-                    kind,
-                    name,
-                    uid: about.uid,
-                    annotations: about.annotations.unwrap_or_default(),
-                    is_ours,
-                },
-            );
-        }
-        Ok(all)
-    }
-
-    fn schedule_object_name(&self, kind: &ApiResource, ensemble: &EnsembleName) -> String {
-        let (namespace, name) = (self.namespace.clone(), ensemble.backup_job());
-        match kind.kind.as_str() {
-            "RoleBinding" => {
-                binding_name(&name.clone(), &Holder::ServiceAccount { namespace, name })
-            }
-            _ => name,
-        }
-    }
-
-    /// Returns the claim or Secret that the schedule's jobs need, if it is known to be missing.
-    pub(crate) async fn missing_schedule_dependency(
-        &self,
-        schedule: &Schedule<'_>,
-    ) -> Option<String> {
-        let (kind, name) = match schedule.store {
-            Store::Claim(claim) => (ApiResource::erase::<PersistentVolumeClaim>(&()), &**claim),
-            Store::Bucket(_) => (ApiResource::erase::<Secret>(&()), schedule.secret?),
+/// Returns the existing objects that have the schedule's names, in deletion order.
+pub(crate) async fn existing_schedule_objects(
+    cluster: &Cluster,
+    ensemble: &EnsembleName,
+) -> Result<Vec<ScheduleObject>, Fault> {
+    let (mut all, mut has_job) = (Vec::new(), false);
+    for kind in kinds().into_iter().rev() {
+        let name = schedule_object_name(cluster, &kind, ensemble);
+        let Some(existing) = cluster.dynamic_api(&kind).get_opt(&name).await? else {
+            continue;
         };
-        let existing = self.dynamic_api(&kind).get_metadata_opt(name).await.ok()?;
-        existing
-            .is_none()
-            .then(|| format!("{} {name:?}", kind.kind))
-    }
-
-    /// Applies the objects. The CronJob and the Role get a dry run first, because only the API
-    /// server knows whether the schedule is valid, and whether the user may grant the Role.
-    pub(crate) async fn apply_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
-        let params = PatchParams::apply(labels::MANAGER).force();
-        let tried = documents
-            .iter()
-            .rev()
-            .filter(|it| it["kind"] == "CronJob" || it["kind"] == "Role")
-            .map(|it| (it, params.clone().dry_run()));
-        let applied = documents.iter().map(|it| (it, params.clone()));
-        for (document, params) in tried.chain(applied) {
-            self.apply_schedule_object(document, &params).await?;
-        }
-        Ok(())
-    }
-
-    /// Validates the objects with a server-side dry run.
-    pub(crate) async fn check_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
-        let params = PatchParams::apply(labels::MANAGER).force().dry_run();
-        for document in documents {
-            match self.apply_schedule_object(document, &params).await {
-                // Unless the user may bind any Role, the API server looks for the Role, which a dry run has not stored.
-                Err(fault) if fault.is_not_found() && document["kind"] == "RoleBinding" => {}
-                result => result?,
-            }
-        }
-        Ok(())
-    }
-
-    async fn apply_schedule_object(
-        &self,
-        document: &Value,
-        params: &PatchParams,
-    ) -> Result<(), Fault> {
-        let name = document["metadata"]["name"].as_str().unwrap_or_default();
-        for kind in kinds().iter().filter(|it| document["kind"] == it.kind) {
-            self.dynamic_api(kind)
-                .patch(name, params, &Patch::Apply(document))
-                .await?;
-        }
-        Ok(())
-    }
-
-    /// Deletes an object unless it has been replaced. Deleting the CronJob also deletes its Jobs.
-    pub(crate) async fn delete_schedule_object(
-        &self,
-        object: &ScheduleObject,
-    ) -> Result<(), Fault> {
-        let params = DeleteParams::background().preconditions(Preconditions {
-            uid: object.uid.clone(),
-            resource_version: None,
-        });
-        let removed = self
-            .dynamic_api(&object.kind)
-            .delete(&object.name, &params)
-            .await;
-        match removed.map_err(Fault::from) {
-            Err(fault) if !fault.is_not_found() => Err(fault),
-            _ => Ok(()),
-        }
-    }
-
-    /// Adds these Secrets to those that the Role of the jobs allows them to read.
-    pub(crate) async fn grant_schedule_secrets(
-        &self,
-        ensemble: &EnsembleName,
-        secrets: &BTreeSet<String>,
-    ) -> Result<(), Fault> {
-        let (api, name) = (self.api::<Role>(), ensemble.backup_job());
-        let params = PatchParams {
-            field_manager: Some(labels::MANAGER.to_owned()),
-            ..PatchParams::default()
+        let about = existing.metadata;
+        let is_labelled = object_facts::label(&about, labels::MANAGED_BY) == Some(labels::MANAGER);
+        has_job |= is_labelled && kind.kind == "CronJob";
+        let is_ours = match kind.kind.as_str() {
+            // The intent of an ensemble `zk-backup` has that name, too.
+            "ConfigMap" => object_facts::is_ours(&about, ensemble),
+            _ => is_labelled || has_job,
         };
-        let mut attempts = 0;
-        loop {
-            let mut role = api.get(&name).await?;
-            scheduled_backup_access::allow(&mut role, secrets);
-            let version = role.metadata.resource_version;
-            let patch = json!({"metadata": {"resourceVersion": version}, "rules": role.rules});
-            attempts += 1;
-            match api
-                .patch(&name, &params, &Patch::Merge(patch))
-                .await
-                .map_err(Fault::from)
-            {
-                Err(fault) if fault.is_conflict() && attempts < ATTEMPTS => {}
-                result => return result.map(drop),
-            }
+        all.insert(
+            0,
+            ScheduleObject {
+                kind,
+                name,
+                uid: about.uid,
+                annotations: about.annotations.unwrap_or_default(),
+                is_ours,
+            },
+        );
+    }
+    Ok(all)
+}
+
+fn schedule_object_name(cluster: &Cluster, kind: &ApiResource, ensemble: &EnsembleName) -> String {
+    let (namespace, name) = (cluster.namespace.clone(), ensemble.backup_job());
+    match kind.kind.as_str() {
+        "RoleBinding" => binding_name(&name.clone(), &Holder::ServiceAccount { namespace, name }),
+        _ => name,
+    }
+}
+
+/// Returns the claim or Secret that the schedule's jobs need, if it is known to be missing.
+pub(crate) async fn missing_schedule_dependency(
+    cluster: &Cluster,
+    schedule: &Schedule<'_>,
+) -> Option<String> {
+    let (kind, name) = match schedule.store {
+        Store::Claim(claim) => (ApiResource::erase::<PersistentVolumeClaim>(&()), &**claim),
+        Store::Bucket(_) => (ApiResource::erase::<Secret>(&()), schedule.secret?),
+    };
+    let existing = cluster
+        .dynamic_api(&kind)
+        .get_metadata_opt(name)
+        .await
+        .ok()?;
+    existing
+        .is_none()
+        .then(|| format!("{} {name:?}", kind.kind))
+}
+
+/// Applies the objects. The CronJob and the Role get a dry run first, because only the API
+/// server knows whether the schedule is valid, and whether the user may grant the Role.
+pub(crate) async fn apply_schedule(cluster: &Cluster, documents: &[Value]) -> Result<(), Fault> {
+    let params = PatchParams::apply(labels::MANAGER).force();
+    let tried = documents
+        .iter()
+        .rev()
+        .filter(|it| it["kind"] == "CronJob" || it["kind"] == "Role")
+        .map(|it| (it, params.clone().dry_run()));
+    let applied = documents.iter().map(|it| (it, params.clone()));
+    for (document, params) in tried.chain(applied) {
+        apply_schedule_object(cluster, document, &params).await?;
+    }
+    Ok(())
+}
+
+/// Validates the objects with a server-side dry run.
+pub(crate) async fn check_schedule(cluster: &Cluster, documents: &[Value]) -> Result<(), Fault> {
+    let params = PatchParams::apply(labels::MANAGER).force().dry_run();
+    for document in documents {
+        match apply_schedule_object(cluster, document, &params).await {
+            // Unless the user may bind any Role, the API server looks for the Role, which a dry run has not stored.
+            Err(fault) if fault.is_not_found() && document["kind"] == "RoleBinding" => {}
+            result => result?,
         }
     }
+    Ok(())
+}
 
-    /// Records the last backup for `status`.
-    pub(crate) async fn record_backup(
-        &self,
-        name: &EnsembleName,
-        last: &LastBackup,
-    ) -> Result<(), Fault> {
-        self.write_record(name, LAST_BACKUP_KEY, &json!(last).to_string())
-            .await
-    }
-
-    /// Records the schedule for users who may not read its CronJob and Role.
-    pub(crate) async fn record_schedule(
-        &self,
-        name: &EnsembleName,
-        record: &ScheduleRecord,
-    ) -> Result<(), Fault> {
-        self.write_record(name, SCHEDULE_KEY, &record.to_json())
-            .await
-    }
-
-    async fn write_record(&self, name: &EnsembleName, key: &str, value: &str) -> Result<(), Fault> {
-        let patch = Patch::Merge(json!({"data": {key: value}}));
-        let api = self.api::<ConfigMap>();
-        api.patch(&name.backup_job(), &PatchParams::default(), &patch)
+async fn apply_schedule_object(
+    cluster: &Cluster,
+    document: &Value,
+    params: &PatchParams,
+) -> Result<(), Fault> {
+    let name = document["metadata"]["name"].as_str().unwrap_or_default();
+    for kind in kinds().iter().filter(|it| document["kind"] == it.kind) {
+        cluster
+            .dynamic_api(kind)
+            .patch(name, params, &Patch::Apply(document))
             .await?;
-        Ok(())
     }
+    Ok(())
+}
+
+/// Deletes an object unless it has been replaced. Deleting the CronJob also deletes its Jobs.
+pub(crate) async fn delete_schedule_object(
+    cluster: &Cluster,
+    object: &ScheduleObject,
+) -> Result<(), Fault> {
+    let params = DeleteParams::background().preconditions(Preconditions {
+        uid: object.uid.clone(),
+        resource_version: None,
+    });
+    let removed = cluster
+        .dynamic_api(&object.kind)
+        .delete(&object.name, &params)
+        .await;
+    match removed.map_err(Fault::from) {
+        Err(fault) if !fault.is_not_found() => Err(fault),
+        _ => Ok(()),
+    }
+}
+
+/// Adds these Secrets to those that the Role of the jobs allows them to read.
+pub(crate) async fn grant_schedule_secrets(
+    cluster: &Cluster,
+    ensemble: &EnsembleName,
+    secrets: &BTreeSet<String>,
+) -> Result<(), Fault> {
+    let (api, name) = (cluster.api::<Role>(), ensemble.backup_job());
+    let params = PatchParams {
+        field_manager: Some(labels::MANAGER.to_owned()),
+        ..PatchParams::default()
+    };
+    let mut attempts = 0;
+    loop {
+        let mut role = api.get(&name).await?;
+        scheduled_backup_access::allow(&mut role, secrets);
+        let version = role.metadata.resource_version;
+        let patch = json!({"metadata": {"resourceVersion": version}, "rules": role.rules});
+        attempts += 1;
+        match api
+            .patch(&name, &params, &Patch::Merge(patch))
+            .await
+            .map_err(Fault::from)
+        {
+            Err(fault) if fault.is_conflict() && attempts < ATTEMPTS => {}
+            result => return result.map(drop),
+        }
+    }
+}
+
+/// Records the last backup for `status`.
+pub(crate) async fn record_backup(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    last: &LastBackup,
+) -> Result<(), Fault> {
+    write_record(cluster, name, LAST_BACKUP_KEY, &json!(last).to_string()).await
+}
+
+/// Records the schedule for users who may not read its CronJob and Role.
+pub(crate) async fn record_schedule(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    record: &ScheduleRecord,
+) -> Result<(), Fault> {
+    write_record(cluster, name, SCHEDULE_KEY, &record.to_json()).await
+}
+
+async fn write_record(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    key: &str,
+    value: &str,
+) -> Result<(), Fault> {
+    let patch = Patch::Merge(json!({"data": {key: value}}));
+    let api = cluster.api::<ConfigMap>();
+    api.patch(&name.backup_job(), &PatchParams::default(), &patch)
+        .await?;
+    Ok(())
 }
 
 /// `cronjob.batch/zk-backup`

@@ -20,9 +20,13 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::custom_metadata::CreateOnceObject;
 use crate::cluster::change::custom_metadata::claim_differences;
+use crate::cluster::change::custom_metadata::create_once_objects;
 use crate::cluster::change::delete::Kind;
+use crate::cluster::change::delete::owned_of_kind;
 use crate::cluster::change::external_edit_reversal::is_refusal;
+use crate::cluster::change::external_edit_reversal::predict_revert;
 use crate::cluster::change::service_ip_config_map::AddressFile;
+use crate::cluster::change::service_ip_config_map::address_file_from;
 use crate::cluster::change::service_ip_config_map::is_same;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::lists;
@@ -43,7 +47,7 @@ use crate::observation::object_facts::qualified_name;
 
 /// How an object differs from its desired state.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Compared {
+pub(crate) struct Compared {
     /// The object in `-o name` format.
     pub(crate) object: String,
     /// The kind of difference.
@@ -69,7 +73,7 @@ pub(crate) enum State {
 
 /// The method for predicting the result of an apply.
 #[derive(Clone, Copy, Debug)]
-pub enum CompareMethod {
+pub(crate) enum CompareMethod {
     /// A server-side dry run.
     DryRun {
         /// Includes fields that other managers own.
@@ -80,246 +84,251 @@ pub enum CompareMethod {
     Reading,
 }
 
-impl Cluster {
-    /// Returns the objects that differ from the desired state. Fails if the API server rejects a
-    /// dry run.
-    pub async fn compare(
-        &self,
-        desired: &Ensemble,
-        by: CompareMethod,
-    ) -> Result<Vec<Compared>, Fault> {
-        Box::pin(self.compare_with(desired, by, Naming::Stored)).await
-    }
+/// Returns the objects that differ from the desired state. Fails if the API server rejects a
+/// dry run.
+pub(crate) async fn compare(
+    cluster: &Cluster,
+    desired: &Ensemble,
+    by: CompareMethod,
+) -> Result<Vec<Compared>, Fault> {
+    Box::pin(compare_with(cluster, desired, by, Naming::Stored)).await
+}
 
-    /// Like `compare`, with a choice of the fields' names.
-    pub(crate) async fn compare_with(
-        &self,
-        desired: &Ensemble,
-        by: CompareMethod,
-        naming: Naming,
-    ) -> Result<Vec<Compared>, Fault> {
-        let Objects {
-            intent: _,
-            budget,
-            network_policy,
-            services,
-            config,
-            stateful_sets,
-        } = manifest::build(desired);
-        let budget = async {
-            if desired.disruption_budget_disabled {
-                self.unwanted_budget(&desired.name).await
-            } else {
-                self.compare_one(&budget, by, naming).await
-            }
-        };
-        let policy = async {
-            let policy = match &network_policy {
-                Some(policy) => self.compare_one(policy, by, naming).await,
-                None => self.unwanted_policy(&desired.name).await,
-            };
-            match (policy, by) {
-                (Err(fault), CompareMethod::Reading) if fault.is_forbidden() => Ok(None),
-                (policy, _) => policy,
-            }
-        };
-        let mut objects = vec![budget.boxed(), policy.boxed()];
-        objects.extend(
-            services
-                .iter()
-                .map(|it| self.compare_one(it, by, naming).boxed()),
-        );
-        objects.push(self.compare_one(&config, by, naming).boxed());
-        objects.push(self.compare_addresses(desired, by, naming).boxed());
-        let with_secret = matches!(by, CompareMethod::DryRun { .. });
-        let sets = stateful_sets
-            .into_iter()
-            .map(|it| self.compare_set(it, by, naming));
-        let (objects, unapplied, sets) = futures::join!(
-            join_all(objects),
-            Box::pin(self.create_once_objects(desired, with_secret)),
-            join_all(sets)
-        );
-        // The first error in this order is reported, whichever response came first.
-        let mut compared: Vec<_> = objects.into_iter().collect::<Result<_, _>>()?;
-        compared.extend(unapplied?.into_iter().map(|it| metadata_diff(it, desired)));
-        for set in sets {
-            compared.push(set?);
+/// Like `compare`, with a choice of the fields' names.
+pub(crate) async fn compare_with(
+    cluster: &Cluster,
+    desired: &Ensemble,
+    by: CompareMethod,
+    naming: Naming,
+) -> Result<Vec<Compared>, Fault> {
+    let Objects {
+        intent: _,
+        budget,
+        network_policy,
+        services,
+        config,
+        stateful_sets,
+    } = manifest::build(desired);
+    let budget = async {
+        if desired.disruption_budget_disabled {
+            unwanted_budget(cluster, &desired.name).await
+        } else {
+            compare_one(cluster, &budget, by, naming).await
         }
-        Ok(compared.into_iter().flatten().collect())
-    }
-
-    /// Reads an object. The permissions for `status` allow `list` on most kinds, but not `get`.
-    async fn read<K: Object>(&self, name: &str, by: CompareMethod) -> Result<Option<K>, Fault> {
-        if matches!(by, CompareMethod::DryRun { .. }) || K::kind(&()) == NetworkPolicy::kind(&()) {
-            return self.get(name).await;
+    };
+    let policy = async {
+        let policy = match &network_policy {
+            Some(policy) => compare_one(cluster, policy, by, naming).await,
+            None => unwanted_policy(cluster, &desired.name).await,
+        };
+        match (policy, by) {
+            (Err(fault), CompareMethod::Reading) if fault.is_forbidden() => Ok(None),
+            (policy, _) => policy,
         }
-        let named = ListParams::default().fields(&format!("metadata.name={name}"));
-        Ok(lists::list(&self.api::<K>(), &named)
-            .await?
-            .into_iter()
-            .find(|it| it.name_any() == name))
+    };
+    let mut objects = vec![budget.boxed(), policy.boxed()];
+    objects.extend(
+        services
+            .iter()
+            .map(|it| compare_one(cluster, it, by, naming).boxed()),
+    );
+    objects.push(compare_one(cluster, &config, by, naming).boxed());
+    objects.push(compare_addresses(cluster, desired, by, naming).boxed());
+    let with_secret = matches!(by, CompareMethod::DryRun { .. });
+    let sets = stateful_sets
+        .into_iter()
+        .map(|it| compare_set(cluster, it, by, naming));
+    let (objects, unapplied, sets) = futures::join!(
+        join_all(objects),
+        Box::pin(create_once_objects(cluster, desired, with_secret)),
+        join_all(sets)
+    );
+    // The first error in this order is reported, whichever response came first.
+    let mut compared: Vec<_> = objects.into_iter().collect::<Result<_, _>>()?;
+    compared.extend(unapplied?.into_iter().map(|it| metadata_diff(it, desired)));
+    for set in sets {
+        compared.push(set?);
     }
+    Ok(compared.into_iter().flatten().collect())
+}
 
-    async fn compare_one<K: Object>(
-        &self,
-        object: &K,
-        by: CompareMethod,
-        naming: Naming,
-    ) -> Result<Option<Compared>, Fault> {
-        let live: Option<K> = self.read(&object.name_any(), by).await?;
-        let Some(live) = live else {
-            return Ok(Some(missing(object)));
-        };
-        let (desired, taken) = self.predict_apply(object, &live, by).await?;
-        Ok(object_diff(object, &live, &desired, taken, naming))
+/// Reads an object. The permissions for `status` allow `list` on most kinds, but not `get`.
+async fn read<K: Object>(
+    cluster: &Cluster,
+    name: &str,
+    by: CompareMethod,
+) -> Result<Option<K>, Fault> {
+    if matches!(by, CompareMethod::DryRun { .. }) || K::kind(&()) == NetworkPolicy::kind(&()) {
+        return cluster.get(name).await;
     }
+    let named = ListParams::default().fields(&format!("metadata.name={name}"));
+    Ok(lists::list(&cluster.api::<K>(), &named)
+        .await?
+        .into_iter()
+        .find(|it| it.name_any() == name))
+}
 
-    async fn compare_addresses(
-        &self,
-        desired: &Ensemble,
-        by: CompareMethod,
-        naming: Naming,
-    ) -> Result<Option<Compared>, Fault> {
-        let existing = self.read(&desired.name.addresses(), by).await?;
-        let AddressFile {
-            live: existing,
-            desired: wanted,
-        } = self.address_file_from(desired, existing).await?;
-        Ok(wanted.and_then(|wanted| match existing {
-            None => Some(missing(&wanted)),
-            Some(existing) if is_same(&existing, &wanted) => None,
-            Some(existing) => {
-                let mut wished = existing.clone();
-                wished.metadata = labels::with_user_metadata(desired, wished.metadata);
-                wished
-                    .metadata
-                    .labels
-                    .get_or_insert_default()
-                    .extend(wanted.metadata.labels.unwrap_or_default());
-                wished.data = wanted.data;
-                object_diff(&existing, &existing, &wished, false, naming)
-            }
-        }))
-    }
+async fn compare_one<K: Object>(
+    cluster: &Cluster,
+    object: &K,
+    by: CompareMethod,
+    naming: Naming,
+) -> Result<Option<Compared>, Fault> {
+    let live: Option<K> = read(cluster, &object.name_any(), by).await?;
+    let Some(live) = live else {
+        return Ok(Some(missing(object)));
+    };
+    let (desired, taken) = predict_apply(cluster, object, &live, by).await?;
+    Ok(object_diff(object, &live, &desired, taken, naming))
+}
 
-    /// A StatefulSet's claim templates are immutable, so they are compared separately.
-    async fn compare_set(
-        &self,
-        mut set: StatefulSet,
-        by: CompareMethod,
-        naming: Naming,
-    ) -> Result<Option<Compared>, Fault> {
-        let live: Option<StatefulSet> = self.read(&set.name_any(), by).await?;
-        let live = live.filter(|live| live.metadata.deletion_timestamp.is_none());
-        let id = object_facts::server_id(&set.metadata);
-        let Some(live) = live else {
-            return Ok(Some(missing(&set)));
-        };
-        let of_claims = claim_differences(&live, &set);
-        let loses_fields = !of_claims.is_empty() && has_external_values(&live, &set);
-        if let (Some(to), Some(from)) = (&mut set.spec, &live.spec) {
-            to.volume_claim_templates
-                .clone_from(&from.volume_claim_templates);
+async fn compare_addresses(
+    cluster: &Cluster,
+    desired: &Ensemble,
+    by: CompareMethod,
+    naming: Naming,
+) -> Result<Option<Compared>, Fault> {
+    let existing = read(cluster, &desired.name.addresses(), by).await?;
+    let AddressFile {
+        live: existing,
+        desired: wanted,
+    } = address_file_from(cluster, desired, existing).await?;
+    Ok(wanted.and_then(|wanted| match existing {
+        None => Some(missing(&wanted)),
+        Some(existing) if is_same(&existing, &wanted) => None,
+        Some(existing) => {
+            let mut wished = existing.clone();
+            wished.metadata = labels::with_user_metadata(desired, wished.metadata);
+            wished
+                .metadata
+                .labels
+                .get_or_insert_default()
+                .extend(wanted.metadata.labels.unwrap_or_default());
+            wished.data = wanted.data;
+            object_diff(&existing, &existing, &wished, false, naming)
         }
-        let (desired, taken) = self.predict_apply(&set, &live, by).await?;
-        let template = |set: &StatefulSet| set.spec.as_ref().map(|spec| spec.template.clone());
-        let renewed =
-            template(&desired).filter(|desired| template(&live).as_ref() != Some(desired));
-        let mut compared = object_diff(&set, &live, &desired, taken, naming);
-        if !of_claims.is_empty() {
-            let unchanged = Compared {
-                state: State::Differs,
-                ..missing(&set)
-            };
-            compared.get_or_insert(unchanged).fields.extend(of_claims);
+    }))
+}
+
+/// A StatefulSet's claim templates are immutable, so they are compared separately.
+async fn compare_set(
+    cluster: &Cluster,
+    mut set: StatefulSet,
+    by: CompareMethod,
+    naming: Naming,
+) -> Result<Option<Compared>, Fault> {
+    let live: Option<StatefulSet> = read(cluster, &set.name_any(), by).await?;
+    let live = live.filter(|live| live.metadata.deletion_timestamp.is_none());
+    let id = object_facts::server_id(&set.metadata);
+    let Some(live) = live else {
+        return Ok(Some(missing(&set)));
+    };
+    let of_claims = claim_differences(&live, &set);
+    let loses_fields = !of_claims.is_empty() && has_external_values(&live, &set);
+    if let (Some(to), Some(from)) = (&mut set.spec, &live.spec) {
+        to.volume_claim_templates
+            .clone_from(&from.volume_claim_templates);
+    }
+    let (desired, taken) = predict_apply(cluster, &set, &live, by).await?;
+    let template = |set: &StatefulSet| set.spec.as_ref().map(|spec| spec.template.clone());
+    let renewed = template(&desired).filter(|desired| template(&live).as_ref() != Some(desired));
+    let mut compared = object_diff(&set, &live, &desired, taken, naming);
+    if !of_claims.is_empty() {
+        let unchanged = Compared {
+            state: State::Differs,
+            ..missing(&set)
+        };
+        compared.get_or_insert(unchanged).fields.extend(of_claims);
+    }
+    Ok(compared.map(|compared| Compared {
+        loses_fields,
+        template: id.zip(renewed.map(Box::new)),
+        ..compared
+    }))
+}
+
+/// Whether the `ControllerRevision` named by a pod's label has this template. If so, the
+/// controller reuses that revision, and the pod is not outdated.
+pub(crate) async fn is_revision_of(
+    cluster: &Cluster,
+    revision: &str,
+    template: &PodTemplateSpec,
+) -> Result<bool, Fault> {
+    let kept: Option<ControllerRevision> = cluster.get(revision).await?;
+    let data = kept.and_then(|kept| kept.data);
+    let patch = data.map(|RawExtension(patch)| patch["spec"]["template"].clone());
+    let kept: Option<PodTemplateSpec> = patch.and_then(|it| serde_json::from_value(it).ok());
+    Ok(kept.as_ref() == Some(template))
+}
+
+async fn unwanted_budget(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<Option<Compared>, Fault> {
+    let mut own = owned_of_kind::<PodDisruptionBudget>(cluster, name, Kind::Budget).await?;
+    let Some(budget) = own.pop() else {
+        return Ok(None);
+    };
+    Ok(Some(Compared {
+        object: budget.to_string(),
+        state: State::Unwanted,
+        ..missing(&PodDisruptionBudget::default())
+    }))
+}
+
+async fn unwanted_policy(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<Option<Compared>, Fault> {
+    let live: Option<NetworkPolicy> = cluster.get(name.as_str()).await?;
+    let ours = live.filter(|policy| object_facts::is_ours(&policy.metadata, name));
+    Ok(ours.map(|policy| Compared {
+        state: State::Unwanted,
+        ..missing(&policy)
+    }))
+}
+
+/// Predicts the object after an apply, which with force also reverts external edits. Also
+/// returns whether there are such edits to revert.
+async fn predict_apply<K: Object>(
+    cluster: &Cluster,
+    object: &K,
+    live: &K,
+    by: CompareMethod,
+) -> Result<(K, bool), Fault> {
+    let (taken, force) = match by {
+        CompareMethod::Reading => {
+            let (desired, taken) = preview_apply(live, object);
+            return typed(desired).map(|it| (it, taken));
         }
-        Ok(compared.map(|compared| Compared {
-            loses_fields,
-            template: id.zip(renewed.map(Box::new)),
-            ..compared
-        }))
-    }
+        CompareMethod::DryRun { force: true } => {
+            (Box::pin(predict_revert(cluster, object)).await?, true)
+        }
+        CompareMethod::DryRun { force: false } => (None, false),
+    };
+    let Some(taken) = taken else {
+        return Ok((dry_run_apply(cluster, object, force).await?, false));
+    };
+    let desired = match dry_run_apply(cluster, object, force).await {
+        Ok(applied) => without_external_edits(&applied, &taken),
+        // The apply is valid only after the external edits are reverted.
+        Err(fault) if is_refusal(&fault) => taken,
+        Err(fault) => return Err(fault),
+    };
+    typed(desired).map(|it| (it, true))
+}
 
-    /// Whether the `ControllerRevision` named by a pod's label has this template. If so, the
-    /// controller reuses that revision, and the pod is not outdated.
-    pub(crate) async fn is_revision_of(
-        &self,
-        revision: &str,
-        template: &PodTemplateSpec,
-    ) -> Result<bool, Fault> {
-        let kept: Option<ControllerRevision> = self.get(revision).await?;
-        let data = kept.and_then(|kept| kept.data);
-        let patch = data.map(|RawExtension(patch)| patch["spec"]["template"].clone());
-        let kept: Option<PodTemplateSpec> = patch.and_then(|it| serde_json::from_value(it).ok());
-        Ok(kept.as_ref() == Some(template))
-    }
-
-    async fn unwanted_budget(&self, name: &EnsembleName) -> Result<Option<Compared>, Fault> {
-        let mut own = self
-            .owned_of_kind::<PodDisruptionBudget>(name, Kind::Budget)
-            .await?;
-        let Some(budget) = own.pop() else {
-            return Ok(None);
-        };
-        Ok(Some(Compared {
-            object: budget.to_string(),
-            state: State::Unwanted,
-            ..missing(&PodDisruptionBudget::default())
-        }))
-    }
-
-    async fn unwanted_policy(&self, name: &EnsembleName) -> Result<Option<Compared>, Fault> {
-        let live: Option<NetworkPolicy> = self.get(name.as_str()).await?;
-        let ours = live.filter(|policy| object_facts::is_ours(&policy.metadata, name));
-        Ok(ours.map(|policy| Compared {
-            state: State::Unwanted,
-            ..missing(&policy)
-        }))
-    }
-
-    /// Predicts the object after an apply, which with force also reverts external edits. Also
-    /// returns whether there are such edits to revert.
-    async fn predict_apply<K: Object>(
-        &self,
-        object: &K,
-        live: &K,
-        by: CompareMethod,
-    ) -> Result<(K, bool), Fault> {
-        let (taken, force) = match by {
-            CompareMethod::Reading => {
-                let (desired, taken) = preview_apply(live, object);
-                return typed(desired).map(|it| (it, taken));
-            }
-            CompareMethod::DryRun { force: true } => {
-                (Box::pin(self.predict_revert(object)).await?, true)
-            }
-            CompareMethod::DryRun { force: false } => (None, false),
-        };
-        let Some(taken) = taken else {
-            return Ok((self.dry_run_apply(object, force).await?, false));
-        };
-        let desired = match self.dry_run_apply(object, force).await {
-            Ok(applied) => without_external_edits(&applied, &taken),
-            // The apply is valid only after the external edits are reverted.
-            Err(fault) if is_refusal(&fault) => taken,
-            Err(fault) => return Err(fault),
-        };
-        typed(desired).map(|it| (it, true))
-    }
-
-    /// Returns the result of a dry-run apply.
-    async fn dry_run_apply<K: Object>(&self, object: &K, force: bool) -> Result<K, Fault> {
-        let params = PatchParams {
-            dry_run: true,
-            force,
-            ..PatchParams::apply(labels::MANAGER).validation_strict()
-        };
-        let name = object.name_any();
-        let api = self.api::<K>();
-        let applied = api.patch(&name, &params, &Patch::Apply(object)).await;
-        applied.map_err(|error| Fault::from(error).about(&qualified_name(object)))
-    }
+/// Returns the result of a dry-run apply.
+async fn dry_run_apply<K: Object>(cluster: &Cluster, object: &K, force: bool) -> Result<K, Fault> {
+    let params = PatchParams {
+        dry_run: true,
+        force,
+        ..PatchParams::apply(labels::MANAGER).validation_strict()
+    };
+    let name = object.name_any();
+    let api = cluster.api::<K>();
+    let applied = api.patch(&name, &params, &Patch::Apply(object)).await;
+    applied.map_err(|error| Fault::from(error).about(&qualified_name(object)))
 }
 
 /// A field that another manager has set back to the desired value stays in its ownership.

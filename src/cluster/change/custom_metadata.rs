@@ -18,6 +18,7 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::lease_and_fencing::Fence;
+use crate::cluster::change::lease_and_fencing::check_optional_fence;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::diff::Difference;
@@ -79,76 +80,75 @@ fn replacement_patch(current: Option<&Labels>, want: Option<Labels>) -> Value {
     .collect()
 }
 
-impl Cluster {
-    /// Returns the ensemble's existing create-once objects.
-    pub(super) async fn create_once_objects(
-        &self,
-        desired: &Ensemble,
-        with_secret: bool,
-    ) -> Result<Vec<CreateOnceObject>, Fault> {
-        let name = &desired.name;
-        let mut maps: Vec<ConfigMap> = self.list_own(name).await?;
-        maps.retain(|map| [name.intent(), name.seal()].contains(&map.name_any()));
-        let disks: Vec<PersistentVolumeClaim> = self.list_own(name).await?;
-        let mut all: Vec<_> = maps.iter().map(|it| self.as_create_once(it)).collect();
-        all.extend(disks.iter().map(|it| self.as_create_once(it)));
-        if with_secret {
-            let found = self
-                .api::<Secret>()
-                .get_metadata_opt(&name.identity())
-                .await?;
-            let found = found
-                .map(|it| it.metadata)
-                .filter(|it| object_facts::is_ours(it, name));
-            all.extend(found.map(|metadata| {
-                self.as_create_once(&Secret {
+/// Returns the ensemble's existing create-once objects.
+pub(super) async fn create_once_objects(
+    cluster: &Cluster,
+    desired: &Ensemble,
+    with_secret: bool,
+) -> Result<Vec<CreateOnceObject>, Fault> {
+    let name = &desired.name;
+    let mut maps: Vec<ConfigMap> = cluster.list_own(name).await?;
+    maps.retain(|map| [name.intent(), name.seal()].contains(&map.name_any()));
+    let disks: Vec<PersistentVolumeClaim> = cluster.list_own(name).await?;
+    let mut all: Vec<_> = maps.iter().map(|it| as_create_once(cluster, it)).collect();
+    all.extend(disks.iter().map(|it| as_create_once(cluster, it)));
+    if with_secret {
+        let found = cluster
+            .api::<Secret>()
+            .get_metadata_opt(&name.identity())
+            .await?;
+        let found = found
+            .map(|it| it.metadata)
+            .filter(|it| object_facts::is_ours(it, name));
+        all.extend(found.map(|metadata| {
+            as_create_once(
+                cluster,
+                &Secret {
                     metadata,
                     ..Secret::default()
-                })
-            }));
-        }
-        Ok(all)
+                },
+            )
+        }));
     }
+    Ok(all)
+}
 
-    fn as_create_once<K: Object>(&self, object: &K) -> CreateOnceObject {
-        CreateOnceObject {
-            object: qualified_name(object),
-            path: K::url_path(&(), Some(&self.namespace)),
-            metadata: object.meta().clone(),
-        }
+fn as_create_once<K: Object>(cluster: &Cluster, object: &K) -> CreateOnceObject {
+    CreateOnceObject {
+        object: qualified_name(object),
+        path: K::url_path(&(), Some(&cluster.namespace)),
+        metadata: object.meta().clone(),
     }
+}
 
-    /// Sets the desired labels and annotations on the create-once objects named in `objects`.
-    pub(super) async fn relabel(
-        &self,
-        desired: &Ensemble,
-        objects: &[String],
-        fence: Option<Fence<'_>>,
-    ) -> Result<(), Fault> {
-        let params = PatchParams {
-            field_manager: Some(labels::MANAGER.to_owned()),
-            ..PatchParams::default()
-        };
-        let is_due = |it: &CreateOnceObject| {
-            objects.contains(&it.object) && !it.differences(desired).is_empty()
-        };
-        for it in self
-            .create_once_objects(desired, true)
-            .await?
-            .into_iter()
-            .filter(is_due)
-        {
-            self.check_optional_fence(fence).await?;
-            let (name, patch) = (
-                it.metadata.name.as_deref().unwrap_or_default(),
-                Patch::Merge(it.patch(desired)),
-            );
-            let request = Request::new(&it.path).patch_metadata(name, &params, &patch);
-            let request = request.map_err(|error| Fault::Answer(error.to_string()))?;
-            self.client.request::<IgnoredAny>(request).await?;
-        }
-        Ok(())
+/// Sets the desired labels and annotations on the create-once objects named in `objects`.
+pub(super) async fn relabel(
+    cluster: &Cluster,
+    desired: &Ensemble,
+    objects: &[String],
+    fence: Option<Fence<'_>>,
+) -> Result<(), Fault> {
+    let params = PatchParams {
+        field_manager: Some(labels::MANAGER.to_owned()),
+        ..PatchParams::default()
+    };
+    let is_due =
+        |it: &CreateOnceObject| objects.contains(&it.object) && !it.differences(desired).is_empty();
+    for it in create_once_objects(cluster, desired, true)
+        .await?
+        .into_iter()
+        .filter(is_due)
+    {
+        check_optional_fence(cluster, fence).await?;
+        let (name, patch) = (
+            it.metadata.name.as_deref().unwrap_or_default(),
+            Patch::Merge(it.patch(desired)),
+        );
+        let request = Request::new(&it.path).patch_metadata(name, &params, &patch);
+        let request = request.map_err(|error| Fault::Answer(error.to_string()))?;
+        cluster.client.request::<IgnoredAny>(request).await?;
     }
+    Ok(())
 }
 
 pub(super) fn storage_request(claim: &PersistentVolumeClaim) -> Option<String> {

@@ -54,7 +54,7 @@ pub(crate) enum Kind {
 
 /// One object of an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OwnedObject {
+pub(crate) struct OwnedObject {
     /// The object's kind.
     pub(crate) kind: Kind,
     /// The object's name.
@@ -82,169 +82,166 @@ impl OwnedObject {
     }
 }
 
-impl Cluster {
-    /// Returns the ensemble's objects, in deletion order.
-    pub(crate) async fn owned_objects(
-        &self,
-        name: &EnsembleName,
-    ) -> Result<Vec<OwnedObject>, Fault> {
-        let mut objects = self
-            .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
-            .await?;
-        objects.extend(self.owned_of_kind::<Service>(name, Kind::Service).await?);
-        objects.extend(
-            self.owned_of_kind::<NetworkPolicy>(name, Kind::NetworkPolicy)
-                .await?,
-        );
-        objects.extend(
-            self.owned_of_kind::<PodDisruptionBudget>(name, Kind::Budget)
-                .await?,
-        );
-        objects.extend(
-            self.owned_of_kind::<PersistentVolumeClaim>(name, Kind::Disk)
-                .await?,
-        );
-        // Get the Secret by name: permission to list Secrets would expose unrelated ones.
-        if let Some(secret) = self
-            .get::<Secret>(&name.identity())
-            .await?
-            .filter(|secret| object_facts::is_ours(&secret.metadata, name))
+/// Returns the ensemble's objects, in deletion order.
+pub(crate) async fn owned_objects(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<Vec<OwnedObject>, Fault> {
+    let mut objects = owned_of_kind::<StatefulSet>(cluster, name, Kind::StatefulSet).await?;
+    objects.extend(owned_of_kind::<Service>(cluster, name, Kind::Service).await?);
+    objects.extend(owned_of_kind::<NetworkPolicy>(cluster, name, Kind::NetworkPolicy).await?);
+    objects.extend(owned_of_kind::<PodDisruptionBudget>(cluster, name, Kind::Budget).await?);
+    objects.extend(owned_of_kind::<PersistentVolumeClaim>(cluster, name, Kind::Disk).await?);
+    // Get the Secret by name: permission to list Secrets would expose unrelated ones.
+    if let Some(secret) = cluster
+        .get::<Secret>(&name.identity())
+        .await?
+        .filter(|secret| object_facts::is_ours(&secret.metadata, name))
+    {
+        // The identity is last, because it names the others.
+        for other in identity_secret::registered(&secret) {
+            let found = match cluster.get::<Secret>(&other).await {
+                // A Role that is restricted to the ensemble can retain such a Secret, but not delete it.
+                Err(fault) if fault.is_forbidden() => Some(Secret {
+                    metadata: labels::metadata(other, labels::common(name)),
+                    ..Secret::default()
+                }),
+                found => found?,
+            };
+            objects.extend(
+                found
+                    .filter(|it| object_facts::is_ours(&it.metadata, name))
+                    .map(|it| owned_object(&it, Kind::Identity)),
+            );
+        }
+        objects.push(owned_object(&secret, Kind::Identity));
+    }
+    let mut maps = owned_of_kind::<ConfigMap>(cluster, name, Kind::ConfigMap).await?;
+    // A backup schedule outlives its ensemble, so that a recreated ensemble is backed up too.
+    maps.retain(|map| map.name != name.backup_job());
+    maps.sort_by_key(|map| (map.name == name.intent(), map.name == name.seal()));
+    objects.extend(maps);
+    Ok(objects)
+}
+
+/// Deletes an object if it exists.
+///
+/// # Errors
+/// `Fault::is_stale` if the object was modified or replaced since it was observed.
+pub(crate) async fn remove(
+    cluster: &Cluster,
+    object: &OwnedObject,
+    dry_run: bool,
+) -> Result<(), Fault> {
+    match object.kind {
+        Kind::StatefulSet => delete::<StatefulSet>(cluster, object, dry_run).await,
+        Kind::Service => delete::<Service>(cluster, object, dry_run).await,
+        Kind::NetworkPolicy => delete::<NetworkPolicy>(cluster, object, dry_run).await,
+        Kind::Budget => delete::<PodDisruptionBudget>(cluster, object, dry_run).await,
+        Kind::Disk => delete::<PersistentVolumeClaim>(cluster, object, dry_run).await,
+        Kind::Identity => delete::<Secret>(cluster, object, dry_run).await,
+        Kind::ConfigMap => delete::<ConfigMap>(cluster, object, dry_run).await,
+    }
+}
+
+/// Returns the ensemble's remaining pods.
+pub(crate) async fn remaining_pods(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<Vec<String>, Fault> {
+    let api: Api<Pod> = cluster.api();
+    let selector = format!(
+        "{}={},{}={name}",
+        labels::NAME,
+        labels::POD,
+        labels::INSTANCE
+    );
+    let pods = lists::list(&api, &ListParams::default().labels(&selector)).await?;
+    let own = pods.iter().filter(|it| name.owns("Pod", &it.name_any()));
+    Ok(own.map(qualified_name).collect())
+}
+
+/// Finds a StatefulSet of this ensemble that is labelled as another's, and returns its name and
+/// that label. After such relabelling, the label selector misses some objects.
+pub(crate) async fn relabelled(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<Option<(String, String)>, Fault> {
+    let sets: Vec<StatefulSet> = lists::list(&cluster.api(), &ListParams::default()).await?;
+    let is_server = |set: &StatefulSet| {
+        let id = object_facts::server_id(&set.metadata);
+        id.is_some_and(|id| set.name_any() == name.stateful_set(id))
+    };
+    let other = |set: &StatefulSet| {
+        let instance = object_facts::label(&set.metadata, labels::INSTANCE).unwrap_or_default();
+        let made_by_us =
+            object_facts::label(&set.metadata, labels::MANAGED_BY) == Some(labels::MANAGER);
+        let moved = is_server(set) && made_by_us && instance != name.as_str();
+        moved.then(|| (set.name_any(), instance.to_owned()))
+    };
+    Ok(sets.iter().find_map(other))
+}
+
+/// Returns the pods, other than the plugin's, that keep each server's claim from being deleted.
+pub(crate) async fn claim_users(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<BTreeMap<ServerId, Vec<String>>, Fault> {
+    let mut users: BTreeMap<ServerId, Vec<String>> = BTreeMap::new();
+    for pod in cluster.list_all::<Pod>().await? {
+        let user = pod.name_any();
+        if name.owns("Pod", &user)
+            || user == name.restore_pod()
+            || pod.metadata.deletion_timestamp.is_some()
         {
-            // The identity is last, because it names the others.
-            for other in identity_secret::registered(&secret) {
-                let found = match self.get::<Secret>(&other).await {
-                    // A Role that is restricted to the ensemble can retain such a Secret, but not delete it.
-                    Err(fault) if fault.is_forbidden() => Some(Secret {
-                        metadata: labels::metadata(other, labels::common(name)),
-                        ..Secret::default()
-                    }),
-                    found => found?,
-                };
-                objects.extend(
-                    found
-                        .filter(|it| object_facts::is_ours(&it.metadata, name))
-                        .map(|it| owned_object(&it, Kind::Identity)),
-                );
-            }
-            objects.push(owned_object(&secret, Kind::Identity));
+            continue;
         }
-        let mut maps = self
-            .owned_of_kind::<ConfigMap>(name, Kind::ConfigMap)
-            .await?;
-        // A backup schedule outlives its ensemble, so that a recreated ensemble is backed up too.
-        maps.retain(|map| map.name != name.backup_job());
-        maps.sort_by_key(|map| (map.name == name.intent(), map.name == name.seal()));
-        objects.extend(maps);
-        Ok(objects)
-    }
-
-    /// Deletes an object if it exists.
-    ///
-    /// # Errors
-    /// `Fault::is_stale` if the object was modified or replaced since it was observed.
-    pub async fn remove(&self, object: &OwnedObject, dry_run: bool) -> Result<(), Fault> {
-        match object.kind {
-            Kind::StatefulSet => self.delete::<StatefulSet>(object, dry_run).await,
-            Kind::Service => self.delete::<Service>(object, dry_run).await,
-            Kind::NetworkPolicy => self.delete::<NetworkPolicy>(object, dry_run).await,
-            Kind::Budget => self.delete::<PodDisruptionBudget>(object, dry_run).await,
-            Kind::Disk => self.delete::<PersistentVolumeClaim>(object, dry_run).await,
-            Kind::Identity => self.delete::<Secret>(object, dry_run).await,
-            Kind::ConfigMap => self.delete::<ConfigMap>(object, dry_run).await,
+        let volumes = pod
+            .spec
+            .filter(|it| it.node_name.is_some())
+            .and_then(|it| it.volumes);
+        let claims = volumes
+            .into_iter()
+            .flatten()
+            .filter_map(|it| it.persistent_volume_claim);
+        for id in claims.filter_map(|it| name.server_of("PersistentVolumeClaim", &it.claim_name)) {
+            users.entry(id).or_default().push(user.clone());
         }
     }
+    Ok(users)
+}
 
-    /// Returns the ensemble's remaining pods.
-    pub(crate) async fn remaining_pods(&self, name: &EnsembleName) -> Result<Vec<String>, Fault> {
-        let api: Api<Pod> = self.api();
-        let selector = format!(
-            "{}={},{}={name}",
-            labels::NAME,
-            labels::POD,
-            labels::INSTANCE
-        );
-        let pods = lists::list(&api, &ListParams::default().labels(&selector)).await?;
-        let own = pods.iter().filter(|it| name.owns("Pod", &it.name_any()));
-        Ok(own.map(qualified_name).collect())
-    }
+/// Like `list_own`, but returns what a deletion needs.
+pub(crate) async fn owned_of_kind<K: Object>(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    kind: Kind,
+) -> Result<Vec<OwnedObject>, Fault> {
+    let objects = cluster.list_own::<K>(name).await?;
+    Ok(objects
+        .iter()
+        .map(|object| owned_object(object, kind))
+        .collect())
+}
 
-    /// Finds a StatefulSet of this ensemble that is labelled as another's, and returns its name and
-    /// that label. After such relabelling, the label selector misses some objects.
-    pub async fn relabelled(&self, name: &EnsembleName) -> Result<Option<(String, String)>, Fault> {
-        let sets: Vec<StatefulSet> = lists::list(&self.api(), &ListParams::default()).await?;
-        let is_server = |set: &StatefulSet| {
-            let id = object_facts::server_id(&set.metadata);
-            id.is_some_and(|id| set.name_any() == name.stateful_set(id))
-        };
-        let other = |set: &StatefulSet| {
-            let instance = object_facts::label(&set.metadata, labels::INSTANCE).unwrap_or_default();
-            let made_by_us =
-                object_facts::label(&set.metadata, labels::MANAGED_BY) == Some(labels::MANAGER);
-            let moved = is_server(set) && made_by_us && instance != name.as_str();
-            moved.then(|| (set.name_any(), instance.to_owned()))
-        };
-        Ok(sets.iter().find_map(other))
-    }
-
-    /// Returns the pods, other than the plugin's, that keep each server's claim from being deleted.
-    pub(crate) async fn claim_users(
-        &self,
-        name: &EnsembleName,
-    ) -> Result<BTreeMap<ServerId, Vec<String>>, Fault> {
-        let mut users: BTreeMap<ServerId, Vec<String>> = BTreeMap::new();
-        for pod in self.list_all::<Pod>().await? {
-            let user = pod.name_any();
-            if name.owns("Pod", &user)
-                || user == name.restore_pod()
-                || pod.metadata.deletion_timestamp.is_some()
-            {
-                continue;
-            }
-            let volumes = pod
-                .spec
-                .filter(|it| it.node_name.is_some())
-                .and_then(|it| it.volumes);
-            let claims = volumes
-                .into_iter()
-                .flatten()
-                .filter_map(|it| it.persistent_volume_claim);
-            for id in
-                claims.filter_map(|it| name.server_of("PersistentVolumeClaim", &it.claim_name))
-            {
-                users.entry(id).or_default().push(user.clone());
-            }
-        }
-        Ok(users)
-    }
-
-    /// Like `list_own`, but returns what a deletion needs.
-    pub(crate) async fn owned_of_kind<K: Object>(
-        &self,
-        name: &EnsembleName,
-        kind: Kind,
-    ) -> Result<Vec<OwnedObject>, Fault> {
-        let objects = self.list_own::<K>(name).await?;
-        Ok(objects
-            .iter()
-            .map(|object| owned_object(object, kind))
-            .collect())
-    }
-
-    async fn delete<K: Object>(&self, object: &OwnedObject, dry_run: bool) -> Result<(), Fault> {
-        let api = self.api::<K>();
-        let preconditions = Preconditions {
-            uid: Some(object.uid.clone()),
-            resource_version: Some(object.version.clone()),
-        };
-        let params = DeleteParams {
-            dry_run,
-            preconditions: Some(preconditions),
-            ..DeleteParams::background()
-        };
-        match api.delete(&object.name, &params).await.map_err(Fault::from) {
-            Err(fault) if !fault.is_not_found() => Err(fault),
-            _ => Ok(()),
-        }
+async fn delete<K: Object>(
+    cluster: &Cluster,
+    object: &OwnedObject,
+    dry_run: bool,
+) -> Result<(), Fault> {
+    let api = cluster.api::<K>();
+    let preconditions = Preconditions {
+        uid: Some(object.uid.clone()),
+        resource_version: Some(object.version.clone()),
+    };
+    let params = DeleteParams {
+        dry_run,
+        preconditions: Some(preconditions),
+        ..DeleteParams::background()
+    };
+    match api.delete(&object.name, &params).await.map_err(Fault::from) {
+        Err(fault) if !fault.is_not_found() => Err(fault),
+        _ => Ok(()),
     }
 }
 

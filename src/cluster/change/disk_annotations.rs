@@ -63,94 +63,91 @@ impl DiskMark<'_> {
     }
 }
 
-impl Cluster {
-    /// Marks the disks as bootstrapped, so that `create` never bootstraps a new ensemble on them.
-    pub(crate) async fn mark_disks(
-        &self,
-        name: &EnsembleName,
-        disk_mark: &DiskMark<'_>,
-    ) -> Result<(), Fault> {
-        for _ in 1..MARKING_TRIES {
-            match self.mark_disks_once(name, disk_mark).await {
-                Err(fault) if fault.is_stale() => {}
-                result => return result,
-            }
+/// Marks the disks as bootstrapped, so that `create` never bootstraps a new ensemble on them.
+pub(crate) async fn mark_disks(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    disk_mark: &DiskMark<'_>,
+) -> Result<(), Fault> {
+    for _ in 1..MARKING_TRIES {
+        match mark_disks_once(cluster, name, disk_mark).await {
+            Err(fault) if fault.is_stale() => {}
+            result => return result,
         }
-        self.mark_disks_once(name, disk_mark).await
     }
+    mark_disks_once(cluster, name, disk_mark).await
+}
 
-    /// Makes one attempt. A concurrent write to a claim causes a conflict.
-    async fn mark_disks_once(
-        &self,
-        name: &EnsembleName,
-        disk_mark: &DiskMark<'_>,
-    ) -> Result<(), Fault> {
-        let claims = self.list_own::<PersistentVolumeClaim>(name).await?;
-        if claims.iter().any(|it| disk_mark.is_outdated_by(it)) {
-            return Ok(());
-        }
-        let uuids = claims
-            .iter()
-            .filter_map(|it| it.annotations().get(labels::FOUNDED));
-        let uuids: BTreeSet<&String> = uuids.collect();
-        if !uuids.is_empty() && !disk_mark.committed {
-            return Ok(());
-        }
-        let mut marks = disk_mark.annotations();
-        // If all disks agree on a UUID, a differing Secret is wrong, and only these marks can
-        // repair it.
-        if let Some(agreed) = uuids
-            .first()
-            .filter(|it| uuids.len() == 1 && !it.is_empty())
-        {
-            marks.insert(labels::FOUNDED.to_owned(), (*agreed).clone());
-        }
-        let differs = |claim: &PersistentVolumeClaim| {
-            let current = claim.annotations();
-            !disk_mark.skipped.contains(&claim.name_any())
-                && marks
-                    .iter()
-                    .any(|(key, value)| current.get(key) != Some(value))
-        };
-        for claim in claims.iter().filter(|it| differs(it)) {
-            let patch = json!({"metadata": {
-                "uid": claim.uid(),
-                "resourceVersion": claim.resource_version(),
-                "annotations": marks,
-            }});
-            let (name, params) = (claim.name_any(), PatchParams::default());
-            let api = self.api::<PersistentVolumeClaim>();
-            api.patch(&name, &params, &Patch::Merge(patch)).await?;
-        }
-        Ok(())
+/// Makes one attempt. A concurrent write to a claim causes a conflict.
+async fn mark_disks_once(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    disk_mark: &DiskMark<'_>,
+) -> Result<(), Fault> {
+    let claims = cluster.list_own::<PersistentVolumeClaim>(name).await?;
+    if claims.iter().any(|it| disk_mark.is_outdated_by(it)) {
+        return Ok(());
     }
+    let uuids = claims
+        .iter()
+        .filter_map(|it| it.annotations().get(labels::FOUNDED));
+    let uuids: BTreeSet<&String> = uuids.collect();
+    if !uuids.is_empty() && !disk_mark.committed {
+        return Ok(());
+    }
+    let mut marks = disk_mark.annotations();
+    // If all disks agree on a UUID, a differing Secret is wrong, and only these marks can
+    // repair it.
+    if let Some(agreed) = uuids
+        .first()
+        .filter(|it| uuids.len() == 1 && !it.is_empty())
+    {
+        marks.insert(labels::FOUNDED.to_owned(), (*agreed).clone());
+    }
+    let differs = |claim: &PersistentVolumeClaim| {
+        let current = claim.annotations();
+        !disk_mark.skipped.contains(&claim.name_any())
+            && marks
+                .iter()
+                .any(|(key, value)| current.get(key) != Some(value))
+    };
+    for claim in claims.iter().filter(|it| differs(it)) {
+        let patch = json!({"metadata": {
+            "uid": claim.uid(),
+            "resourceVersion": claim.resource_version(),
+            "annotations": marks,
+        }});
+        let (name, params) = (claim.name_any(), PatchParams::default());
+        let api = cluster.api::<PersistentVolumeClaim>();
+        api.patch(&name, &params, &Patch::Merge(patch)).await?;
+    }
+    Ok(())
+}
 
-    /// Returns the ensemble's UUID from its Secret, or else from its disks.
-    ///
-    /// # Errors
-    /// [`Fault::NotFound`] if there is neither a Secret nor a marked disk.
-    pub async fn uuid(&self, name: &EnsembleName) -> Result<String, Fault> {
-        let found = self.api::<Secret>().get(&name.identity()).await;
-        let secret = match found.map_err(Fault::from) {
-            Err(fault) if fault.is_not_found() => {
-                return self.uuid_on_disks(name).await?.ok_or(fault);
-            }
-            found => found?,
-        };
-        let uuid = secret
-            .data
-            .as_ref()
-            .and_then(|data| data.get(identity_secret::ENSEMBLE));
-        Ok(uuid
-            .map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned())
-            .unwrap_or_default())
-    }
+/// Returns the ensemble's UUID from its Secret, or else from its disks.
+///
+/// # Errors
+/// [`Fault::NotFound`] if there is neither a Secret nor a marked disk.
+pub(crate) async fn uuid(cluster: &Cluster, name: &EnsembleName) -> Result<String, Fault> {
+    let found = cluster.api::<Secret>().get(&name.identity()).await;
+    let secret = match found.map_err(Fault::from) {
+        Err(fault) if fault.is_not_found() => {
+            return uuid_on_disks(cluster, name).await?.ok_or(fault);
+        }
+        found => found?,
+    };
+    let uuid = secret
+        .data
+        .as_ref()
+        .and_then(|data| data.get(identity_secret::ENSEMBLE));
+    Ok(uuid
+        .map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned())
+        .unwrap_or_default())
+}
 
-    /// The UUID on any of the ensemble's disks.
-    async fn uuid_on_disks(&self, name: &EnsembleName) -> Result<Option<String>, Fault> {
-        let claims = self.list_own::<PersistentVolumeClaim>(name).await?;
-        let mark =
-            |claim: &PersistentVolumeClaim| claim.annotations().get(labels::FOUNDED).cloned();
-        Ok(claims.iter().find_map(mark))
-    }
+/// The UUID on any of the ensemble's disks.
+async fn uuid_on_disks(cluster: &Cluster, name: &EnsembleName) -> Result<Option<String>, Fault> {
+    let claims = cluster.list_own::<PersistentVolumeClaim>(name).await?;
+    let mark = |claim: &PersistentVolumeClaim| claim.annotations().get(labels::FOUNDED).cloned();
+    Ok(claims.iter().find_map(mark))
 }

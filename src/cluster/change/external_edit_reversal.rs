@@ -22,6 +22,7 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::lease_and_fencing::Fence;
+use crate::cluster::change::lease_and_fencing::check_optional_fence;
 use crate::cluster::fault::Fault;
 use crate::ensemble::intent::labels;
 use crate::observation::object_facts::externally_edited_fields::external_fields;
@@ -51,155 +52,169 @@ struct ObjectLocation {
     name: String,
 }
 
-impl Cluster {
-    /// Reverts external edits, and returns whether there were any. Fails with a conflict if the
-    /// object keeps changing.
-    pub(crate) async fn revert_drift<K: Object>(
-        &self,
-        object: &K,
-        fence: Option<Fence<'_>>,
-    ) -> Result<bool, Fault> {
-        let wanted = serde_json::to_value(object).unwrap_or_default();
-        let steps = |live: &DynamicObject| revert_patch(live, &wanted).0;
-        self.patch_live_version(&self.object_location::<K>(object.name_any()), fence, &steps)
-            .await
-    }
+/// Reverts external edits, and returns whether there were any. Fails with a conflict if the
+/// object keeps changing.
+pub(crate) async fn revert_drift<K: Object>(
+    cluster: &Cluster,
+    object: &K,
+    fence: Option<Fence<'_>>,
+) -> Result<bool, Fault> {
+    let wanted = serde_json::to_value(object).unwrap_or_default();
+    let steps = |live: &DynamicObject| revert_patch(live, &wanted).0;
+    patch_live_version(
+        cluster,
+        &object_location::<K>(cluster, object.name_any()),
+        fence,
+        &steps,
+    )
+    .await
+}
 
-    /// Removes the field manager of the reverting patch. Call it after the apply.
-    pub(crate) async fn remove_revert_manager<K: Object>(
-        &self,
-        name: &str,
-        fence: Option<Fence<'_>>,
-    ) -> Result<(), Fault> {
-        let steps =
-            |live: &DynamicObject| remove_managers(&live.metadata, &[REVERT_MANAGER].into());
-        self.patch_live_version(&self.object_location::<K>(name.to_owned()), fence, &steps)
-            .await?;
-        Ok(())
-    }
+/// Removes the field manager of the reverting patch. Call it after the apply.
+pub(crate) async fn remove_revert_manager<K: Object>(
+    cluster: &Cluster,
+    name: &str,
+    fence: Option<Fence<'_>>,
+) -> Result<(), Fault> {
+    let steps = |live: &DynamicObject| remove_managers(&live.metadata, &[REVERT_MANAGER].into());
+    patch_live_version(
+        cluster,
+        &object_location::<K>(cluster, name.to_owned()),
+        fence,
+        &steps,
+    )
+    .await?;
+    Ok(())
+}
 
-    /// Adopts an object that `kubectl apply` created from the output of `create --dry-run`.
-    ///
-    /// The object was just applied without a conflict, so both managers agree on all shared fields.
-    /// Removing kubectl's manager changes no value, and prevents later conflicts.
-    pub(crate) async fn adopt_from_kubectl<K: Object>(
-        &self,
-        applied: &ObjectMeta,
-        fence: Option<Fence<'_>>,
-    ) -> Result<(), Fault> {
-        if kubectl_entries(applied).is_empty() {
-            return Ok(());
+/// Adopts an object that `kubectl apply` created from the output of `create --dry-run`.
+///
+/// The object was just applied without a conflict, so both managers agree on all shared fields.
+/// Removing kubectl's manager changes no value, and prevents later conflicts.
+pub(crate) async fn adopt_from_kubectl<K: Object>(
+    cluster: &Cluster,
+    applied: &ObjectMeta,
+    fence: Option<Fence<'_>>,
+) -> Result<(), Fault> {
+    if kubectl_entries(applied).is_empty() {
+        return Ok(());
+    }
+    // A more recent `kubectl apply` may have set other values.
+    let steps = |live: &DynamicObject| match kubectl_entries(&live.metadata) {
+        entries if entries != kubectl_entries(applied) => Vec::new(),
+        entries => {
+            let managers = entries.iter().filter_map(|it| it.manager.as_deref());
+            remove_managers(&live.metadata, &managers.collect())
         }
-        // A more recent `kubectl apply` may have set other values.
-        let steps = |live: &DynamicObject| match kubectl_entries(&live.metadata) {
-            entries if entries != kubectl_entries(applied) => Vec::new(),
-            entries => {
-                let managers = entries.iter().filter_map(|it| it.manager.as_deref());
-                remove_managers(&live.metadata, &managers.collect())
-            }
-        };
-        let place = self.object_location::<K>(applied.name.clone().unwrap_or_default());
-        self.patch_live_version(&place, fence, &steps)
-            .await
-            .map(drop)
-    }
+    };
+    let place = object_location::<K>(cluster, applied.name.clone().unwrap_or_default());
+    patch_live_version(cluster, &place, fence, &steps)
+        .await
+        .map(drop)
+}
 
-    /// Predicts the object after its external edits are reverted. Returns `None` if it has none or
-    /// does not exist.
-    pub(crate) async fn predict_revert<K: Object>(
-        &self,
-        object: &K,
-    ) -> Result<Option<Value>, Fault> {
-        let wanted = serde_json::to_value(object).unwrap_or_default();
-        self.dry_run_revert(&self.object_location::<K>(object.name_any()), &wanted)
-            .await
-    }
+/// Predicts the object after its external edits are reverted. Returns `None` if it has none or
+/// does not exist.
+pub(crate) async fn predict_revert<K: Object>(
+    cluster: &Cluster,
+    object: &K,
+) -> Result<Option<Value>, Fault> {
+    let wanted = serde_json::to_value(object).unwrap_or_default();
+    dry_run_revert(
+        cluster,
+        &object_location::<K>(cluster, object.name_any()),
+        &wanted,
+    )
+    .await
+}
 
-    async fn dry_run_revert(
-        &self,
-        place: &ObjectLocation,
-        wanted: &Value,
-    ) -> Result<Option<Value>, Fault> {
-        let Some(live) = self.live_object(place).await? else {
-            return Ok(None);
+async fn dry_run_revert(
+    cluster: &Cluster,
+    place: &ObjectLocation,
+    wanted: &Value,
+) -> Result<Option<Value>, Fault> {
+    let Some(live) = live_object(cluster, place).await? else {
+        return Ok(None);
+    };
+    let (steps, given_back) = revert_patch(&live, wanted);
+    if steps.is_empty() {
+        return Ok(None);
+    }
+    match json_patch(cluster, place, steps, true).await {
+        // The local result lacks the API server's defaults. The real patch will show whether it
+        // is accepted.
+        Err(fault) if is_refusal(&fault) => Ok(Some(given_back)),
+        patched => Ok(serde_json::to_value(patched?).ok()),
+    }
+}
+
+/// Applies JSON patch operations to the exact version that they were computed for. Returns
+/// whether there were any.
+async fn patch_live_version(
+    cluster: &Cluster,
+    place: &ObjectLocation,
+    fence: Option<Fence<'_>>,
+    steps: &dyn Fn(&DynamicObject) -> Vec<Value>,
+) -> Result<bool, Fault> {
+    let mut tries = 0;
+    loop {
+        let Some(live) = live_object(cluster, place).await? else {
+            return Ok(false);
         };
-        let (steps, given_back) = revert_patch(&live, wanted);
+        let mut steps = steps(&live);
         if steps.is_empty() {
-            return Ok(None);
+            return Ok(false);
         }
-        match self.json_patch(place, steps, true).await {
-            // The local result lacks the API server's defaults. The real patch will show whether it
-            // is accepted.
-            Err(fault) if is_refusal(&fault) => Ok(Some(given_back)),
-            patched => Ok(serde_json::to_value(patched?).ok()),
-        }
-    }
-
-    /// Applies JSON patch operations to the exact version that they were computed for. Returns
-    /// whether there were any.
-    async fn patch_live_version(
-        &self,
-        place: &ObjectLocation,
-        fence: Option<Fence<'_>>,
-        steps: &dyn Fn(&DynamicObject) -> Vec<Value>,
-    ) -> Result<bool, Fault> {
-        let mut tries = 0;
-        loop {
-            let Some(live) = self.live_object(place).await? else {
-                return Ok(false);
-            };
-            let mut steps = steps(&live);
-            if steps.is_empty() {
-                return Ok(false);
-            }
-            let version = live.resource_version().unwrap_or_default();
-            let path = "/metadata/resourceVersion";
-            steps.push(json!({"op": "replace", "path": path, "value": version}));
-            self.check_optional_fence(fence).await?;
-            tries += 1;
-            match self.json_patch(place, steps, false).await {
-                Err(fault) if fault.is_conflict() && tries < TRIES => {}
-                result => return result.map(|_| true),
-            }
+        let version = live.resource_version().unwrap_or_default();
+        let path = "/metadata/resourceVersion";
+        steps.push(json!({"op": "replace", "path": path, "value": version}));
+        check_optional_fence(cluster, fence).await?;
+        tries += 1;
+        match json_patch(cluster, place, steps, false).await {
+            Err(fault) if fault.is_conflict() && tries < TRIES => {}
+            result => return result.map(|_| true),
         }
     }
+}
 
-    async fn json_patch(
-        &self,
-        ObjectLocation { path, name, .. }: &ObjectLocation,
-        steps: Vec<Value>,
-        dry_run: bool,
-    ) -> Result<DynamicObject, Fault> {
-        let dry_run = if dry_run { "&dryRun=All" } else { "" };
-        let request = Request::patch(format!(
-            "{path}/{name}?fieldManager={REVERT_MANAGER}{dry_run}"
-        ))
-        .header(CONTENT_TYPE, JSON_PATCH)
-        .body(Value::Array(steps).to_string().into_bytes())
-        .map_err(|error| Fault::Answer(error.to_string()))?;
-        Ok(self.client.request(request).await?)
+async fn json_patch(
+    cluster: &Cluster,
+    ObjectLocation { path, name, .. }: &ObjectLocation,
+    steps: Vec<Value>,
+    dry_run: bool,
+) -> Result<DynamicObject, Fault> {
+    let dry_run = if dry_run { "&dryRun=All" } else { "" };
+    let request = Request::patch(format!(
+        "{path}/{name}?fieldManager={REVERT_MANAGER}{dry_run}"
+    ))
+    .header(CONTENT_TYPE, JSON_PATCH)
+    .body(Value::Array(steps).to_string().into_bytes())
+    .map_err(|error| Fault::Answer(error.to_string()))?;
+    Ok(cluster.client.request(request).await?)
+}
+
+/// Reads the live object, including unknown fields. `create` may list the kinds in `LISTED`,
+/// and get the others.
+async fn live_object(
+    cluster: &Cluster,
+    place: &ObjectLocation,
+) -> Result<Option<DynamicObject>, Fault> {
+    let ObjectLocation { kind, name, .. } = place;
+    let api: Api<DynamicObject> =
+        Api::namespaced_with(cluster.client.clone(), &cluster.namespace, kind);
+    if !LISTED.contains(&kind.kind.as_str()) {
+        return Ok(api.get_opt(name).await?);
     }
+    let named = ListParams::default().fields(&format!("metadata.name={name}"));
+    let found = api.list(&named).await?;
+    Ok(found.items.into_iter().find(|it| it.name_any() == *name))
+}
 
-    /// Reads the live object, including unknown fields. `create` may list the kinds in `LISTED`,
-    /// and get the others.
-    async fn live_object(&self, place: &ObjectLocation) -> Result<Option<DynamicObject>, Fault> {
-        let ObjectLocation { kind, name, .. } = place;
-        let api: Api<DynamicObject> =
-            Api::namespaced_with(self.client.clone(), &self.namespace, kind);
-        if !LISTED.contains(&kind.kind.as_str()) {
-            return Ok(api.get_opt(name).await?);
-        }
-        let named = ListParams::default().fields(&format!("metadata.name={name}"));
-        let found = api.list(&named).await?;
-        Ok(found.items.into_iter().find(|it| it.name_any() == *name))
-    }
-
-    fn object_location<K: Object>(&self, name: String) -> ObjectLocation {
-        ObjectLocation {
-            kind: ApiResource::erase::<K>(&()),
-            path: K::url_path(&(), Some(&self.namespace)),
-            name,
-        }
+fn object_location<K: Object>(cluster: &Cluster, name: String) -> ObjectLocation {
+    ObjectLocation {
+        kind: ApiResource::erase::<K>(&()),
+        path: K::url_path(&(), Some(&cluster.namespace)),
+        name,
     }
 }
 

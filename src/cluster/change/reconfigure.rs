@@ -11,6 +11,8 @@ use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::LoginPolicy;
+use crate::cluster::server::logins::superuser_login;
+use crate::cluster::server::logins::with_required_login;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::security_state::ServerSecurity;
@@ -26,7 +28,7 @@ const BARRIER: &str = "/zookeeper/kubectl-zk-";
 
 /// A reconfiguration or barrier write failed, or its outcome is unknown.
 #[derive(Debug, thiserror::Error)]
-pub enum ReconfigError {
+pub(crate) enum ReconfigError {
     /// The superuser's password could not be read.
     #[error("{0}")]
     Password(Fault),
@@ -88,80 +90,67 @@ impl From<SessionError> for ReconfigError {
     }
 }
 
-impl Cluster {
-    /// Changes the member list through server `via`, with the deadline `by`.
-    ///
-    /// # Errors
-    /// The change may still have been applied. Read the member list again before anything else.
-    pub async fn reconfigure(
-        &self,
-        name: &EnsembleName,
-        via: ServerId,
-        change: &Reconfig,
-        by: Instant,
-    ) -> Result<(), ReconfigError> {
-        self.reconfigure_with(name, &ServerSecurity::default(), via, change, by)
-            .await
-    }
+/// Changes the member list through server `via`, with the deadline `by`.
+///
+/// # Errors
+/// The change may still have been applied. Read the member list again before anything else.
+pub(crate) async fn reconfigure_with(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    security: &ServerSecurity,
+    via: ServerId,
+    change: &Reconfig,
+    by: Instant,
+) -> Result<(), ReconfigError> {
+    with_deadline(by, async {
+        let mut session = superuser_session(cluster, name, security, via).await?;
+        session.reconfig(change).await?;
+        // A failure to close the session does not affect the result.
+        let _ = session.close().await;
+        Ok(())
+    })
+    .await
+}
 
-    /// Like [`Cluster::reconfigure`], for a caller that knows the server's security settings.
-    pub(crate) async fn reconfigure_with(
-        &self,
-        name: &EnsembleName,
-        security: &ServerSecurity,
-        via: ServerId,
-        change: &Reconfig,
-        by: Instant,
-    ) -> Result<(), ReconfigError> {
-        with_deadline(by, async {
-            let mut session = self.superuser_session(name, security, via).await?;
-            session.reconfig(change).await?;
-            // A failure to close the session does not affect the result.
-            let _ = session.close().await;
-            Ok(())
-        })
-        .await
-    }
+/// Commits an ordinary write through a server, because a committed configuration is not yet
+/// activated (ZooKeeper, "Dynamic reconfiguration"). After an error, the outcome is unknown.
+pub(crate) async fn barrier(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    security: &ServerSecurity,
+    via: ServerId,
+    by: Instant,
+) -> Result<(), ReconfigError> {
+    with_deadline(by, async {
+        let mut session = superuser_session(cluster, name, security, via).await?;
+        let acl = [Acl::world(Acl::ALL)];
+        let mode = CreateMode::EphemeralSequential;
+        let path = session.create(BARRIER, &[], &acl, mode).await?;
+        session.delete(&path, -1).await?;
+        let _ = session.close().await;
+        Ok(())
+    })
+    .await
+}
 
-    /// Commits an ordinary write through a server, because a committed configuration is not yet
-    /// activated (ZooKeeper, "Dynamic reconfiguration"). After an error, the outcome is unknown.
-    pub(crate) async fn barrier(
-        &self,
-        name: &EnsembleName,
-        security: &ServerSecurity,
-        via: ServerId,
-        by: Instant,
-    ) -> Result<(), ReconfigError> {
-        with_deadline(by, async {
-            let mut session = self.superuser_session(name, security, via).await?;
-            let acl = [Acl::world(Acl::ALL)];
-            let mode = CreateMode::EphemeralSequential;
-            let path = session.create(BARRIER, &[], &acl, mode).await?;
-            session.delete(&path, -1).await?;
-            let _ = session.close().await;
-            Ok(())
-        })
-        .await
-    }
-
-    async fn superuser_session(
-        &self,
-        name: &EnsembleName,
-        security: &ServerSecurity,
-        via: ServerId,
-    ) -> Result<ServerSession, ReconfigError> {
-        let login = self.superuser_login(name, LoginPolicy::Required).await;
-        let login = self.with_required_login(
-            login.map_err(ReconfigError::Password)?,
-            &self.namespace,
-            security,
-        );
-        let login = login.await.map_err(ReconfigError::Password)?;
-        let dial = self.dial(&self.namespace);
-        let (pod, deadline) = (name.pod(via), ConnectOptions::default().deadline);
-        let server = Access::new(&*dial, Destination::Managed(&pod), deadline);
-        Ok(server.with_login(&login).session().await?)
-    }
+async fn superuser_session(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    security: &ServerSecurity,
+    via: ServerId,
+) -> Result<ServerSession, ReconfigError> {
+    let login = superuser_login(cluster, name, LoginPolicy::Required).await;
+    let login = with_required_login(
+        cluster,
+        login.map_err(ReconfigError::Password)?,
+        &cluster.namespace,
+        security,
+    );
+    let login = login.await.map_err(ReconfigError::Password)?;
+    let dial = cluster.dial(&cluster.namespace);
+    let (pod, deadline) = (name.pod(via), ConnectOptions::default().deadline);
+    let server = Access::new(&*dial, Destination::Managed(&pod), deadline);
+    Ok(server.with_login(&login).session().await?)
 }
 
 /// Abandons `change` at the deadline, which leaves its outcome unknown.

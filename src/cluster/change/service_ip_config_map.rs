@@ -12,6 +12,7 @@ use kube::api::PatchParams;
 use serde_json::json;
 
 use crate::cluster::Cluster;
+use crate::cluster::change::apply::one_object::apply_one;
 use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
@@ -62,137 +63,138 @@ impl AddressFile {
     }
 }
 
-impl Cluster {
-    pub(crate) async fn service_addresses(
-        &self,
-        name: &EnsembleName,
-    ) -> Result<ServiceAddresses, Fault> {
-        let services: Vec<Service> = self.list_own(name).await?;
-        let addresses = services
-            .iter()
-            .filter_map(|it| Some((it.name_any(), object_facts::cluster_ip(it)?)));
-        Ok(addresses.collect())
-    }
+pub(crate) async fn service_addresses(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<ServiceAddresses, Fault> {
+    let services: Vec<Service> = cluster.list_own(name).await?;
+    let addresses = services
+        .iter()
+        .filter_map(|it| Some((it.name_any(), object_facts::cluster_ip(it)?)));
+    Ok(addresses.collect())
+}
 
-    /// Records the Services' addresses on the disks. A repeated deletion finds fewer Services, and so
-    /// keeps the other entries.
-    pub(crate) async fn retain_addresses(&self, name: &EnsembleName) -> Result<(), Fault> {
-        let claims: Vec<PersistentVolumeClaim> = self.list_own(name).await?;
-        let mut all = retained_addresses(&claims, &self.namespace);
-        all.extend(self.service_addresses(name).await?);
-        let entries = all
-            .iter()
-            .map(|(service, host)| format!(" {service}={host}"));
-        let text: String = [self.namespace.clone()]
-            .into_iter()
-            .chain(entries)
-            .collect();
-        let api = self.api::<PersistentVolumeClaim>();
-        for claim in claims
-            .iter()
-            .filter(|it| it.annotations().get(labels::ADDRESSES) != Some(&text))
+/// Records the Services' addresses on the disks. A repeated deletion finds fewer Services, and so
+/// keeps the other entries.
+pub(crate) async fn retain_addresses(cluster: &Cluster, name: &EnsembleName) -> Result<(), Fault> {
+    let claims: Vec<PersistentVolumeClaim> = cluster.list_own(name).await?;
+    let mut all = retained_addresses(&claims, &cluster.namespace);
+    all.extend(service_addresses(cluster, name).await?);
+    let entries = all
+        .iter()
+        .map(|(service, host)| format!(" {service}={host}"));
+    let text: String = [cluster.namespace.clone()]
+        .into_iter()
+        .chain(entries)
+        .collect();
+    let api = cluster.api::<PersistentVolumeClaim>();
+    for claim in claims
+        .iter()
+        .filter(|it| it.annotations().get(labels::ADDRESSES) != Some(&text))
+    {
+        let patch =
+            json!({"metadata": {"uid": claim.uid(), "annotations": {labels::ADDRESSES: text}}});
+        let (name, params) = (claim.name_any(), PatchParams::default());
+        match api
+            .patch(&name, &params, &Patch::Merge(patch))
+            .await
+            .map_err(Fault::from)
         {
-            let patch =
-                json!({"metadata": {"uid": claim.uid(), "annotations": {labels::ADDRESSES: text}}});
-            let (name, params) = (claim.name_any(), PatchParams::default());
-            match api
-                .patch(&name, &params, &Patch::Merge(patch))
-                .await
-                .map_err(Fault::from)
-            {
-                Err(fault) if !fault.is_not_found() && !fault.is_stale() => return Err(fault),
-                _ => {}
-            }
+            Err(fault) if !fault.is_not_found() && !fault.is_stale() => return Err(fault),
+            _ => {}
         }
-        Ok(())
     }
+    Ok(())
+}
 
-    /// Returns the addresses that missing Services had: from the ConfigMap, or else from the disks.
-    pub(crate) async fn former_addresses(
-        &self,
-        ensemble: &Ensemble,
-    ) -> Result<ServiceAddresses, Fault> {
-        let (name, file) = (&ensemble.name, self.address_file(ensemble).await?);
-        if file.live.is_some() {
-            return Ok(file.former(name));
-        }
-        let mut retained = retained_addresses(&self.list_own(name).await?, &self.namespace);
-        if !retained.is_empty() {
-            let existing = self.service_addresses(name).await?;
-            retained.retain(|service, _| !existing.contains_key(service));
-        }
-        Ok(retained)
+/// Returns the addresses that missing Services had: from the ConfigMap, or else from the disks.
+pub(crate) async fn former_addresses(
+    cluster: &Cluster,
+    ensemble: &Ensemble,
+) -> Result<ServiceAddresses, Fault> {
+    let (name, file) = (&ensemble.name, address_file(cluster, ensemble).await?);
+    if file.live.is_some() {
+        return Ok(file.former(name));
     }
-
-    /// Reads the addresses ConfigMap and the Services. Fails if the ConfigMap belongs to another
-    /// ensemble.
-    pub(crate) async fn address_file(&self, ensemble: &Ensemble) -> Result<AddressFile, Fault> {
-        // Read the ConfigMap first, so that an update is never based on an older list of Services.
-        let existing = self.get(&ensemble.name.addresses()).await?;
-        self.address_file_from(ensemble, existing).await
+    let mut retained = retained_addresses(&cluster.list_own(name).await?, &cluster.namespace);
+    if !retained.is_empty() {
+        let existing = service_addresses(cluster, name).await?;
+        retained.retain(|service, _| !existing.contains_key(service));
     }
+    Ok(retained)
+}
 
-    /// Like `address_file`, for a ConfigMap that was just read.
-    pub(super) async fn address_file_from(
-        &self,
-        ensemble: &Ensemble,
-        existing: Option<ConfigMap>,
-    ) -> Result<AddressFile, Fault> {
-        let name = &ensemble.name;
-        if existing
-            .as_ref()
-            .is_some_and(|existing| belongs_to_other_ensemble(existing, name))
-        {
-            let map = name.addresses();
-            let why = format!(
-                "ConfigMap {map}, which the addresses of ensemble {name} are kept in, is not its own"
-            );
-            return Err(Fault::Answer(why));
-        }
-        let services: Vec<Service> = self.list_own(name).await?;
-        let address = |service: &Service| {
-            let (prefix, id) = object_facts::peer_service(service)?;
-            let host = object_facts::cluster_ip(service)?;
-            (prefix == name.as_str()).then_some((id, host))
+/// Reads the addresses ConfigMap and the Services. Fails if the ConfigMap belongs to another
+/// ensemble.
+pub(crate) async fn address_file(
+    cluster: &Cluster,
+    ensemble: &Ensemble,
+) -> Result<AddressFile, Fault> {
+    // Read the ConfigMap first, so that an update is never based on an older list of Services.
+    let existing = cluster.get(&ensemble.name.addresses()).await?;
+    address_file_from(cluster, ensemble, existing).await
+}
+
+/// Like `address_file`, for a ConfigMap that was just read.
+pub(super) async fn address_file_from(
+    cluster: &Cluster,
+    ensemble: &Ensemble,
+    existing: Option<ConfigMap>,
+) -> Result<AddressFile, Fault> {
+    let name = &ensemble.name;
+    if existing
+        .as_ref()
+        .is_some_and(|existing| belongs_to_other_ensemble(existing, name))
+    {
+        let map = name.addresses();
+        let why = format!(
+            "ConfigMap {map}, which the addresses of ensemble {name} are kept in, is not its own"
+        );
+        return Err(Fault::Answer(why));
+    }
+    let services: Vec<Service> = cluster.list_own(name).await?;
+    let address = |service: &Service| {
+        let (prefix, id) = object_facts::peer_service(service)?;
+        let host = object_facts::cluster_ip(service)?;
+        (prefix == name.as_str()).then_some((id, host))
+    };
+    let current: Addresses = services.iter().filter_map(address).collect();
+    let wanted = (!current.is_empty())
+        .then(|| peer_address_config_map::config_map(ensemble, &cluster.namespace, &current));
+    Ok(AddressFile {
+        live: existing,
+        desired: wanted,
+    })
+}
+
+/// Updates the addresses ConfigMap if it is out of date, overwriting external edits. A
+/// concurrent write to the existing ConfigMap causes a conflict.
+pub(crate) async fn write_addresses(
+    cluster: &Cluster,
+    ensemble: &Ensemble,
+    apply_options: ApplyOptions<'_>,
+) -> Result<Option<AppliedObject>, Fault> {
+    let written = address_file(cluster, ensemble).await?;
+    let Some((mut change, mut wanted)) = written.change().zip(written.desired) else {
+        return Ok(None);
+    };
+    if change != ApplyResult::Unchanged {
+        let existing = written.live.as_ref();
+        wanted.metadata.uid = existing.and_then(ResourceExt::uid);
+        wanted.metadata.resource_version = existing.and_then(ResourceExt::resource_version);
+        let apply_options = ApplyOptions {
+            force: true,
+            ..apply_options.for_new_object()
         };
-        let current: Addresses = services.iter().filter_map(address).collect();
-        let wanted = (!current.is_empty())
-            .then(|| peer_address_config_map::config_map(ensemble, &self.namespace, &current));
-        Ok(AddressFile {
-            live: existing,
-            desired: wanted,
-        })
-    }
-
-    /// Updates the addresses ConfigMap if it is out of date, overwriting external edits. A
-    /// concurrent write to the existing ConfigMap causes a conflict.
-    pub(crate) async fn write_addresses(
-        &self,
-        ensemble: &Ensemble,
-        apply_options: ApplyOptions<'_>,
-    ) -> Result<Option<AppliedObject>, Fault> {
-        let written = self.address_file(ensemble).await?;
-        let Some((mut change, mut wanted)) = written.change().zip(written.desired) else {
-            return Ok(None);
+        let (_, created) = apply_one(cluster, &wanted, apply_options).await?;
+        change = if created {
+            ApplyResult::Created
+        } else {
+            ApplyResult::Configured
         };
-        if change != ApplyResult::Unchanged {
-            let existing = written.live.as_ref();
-            wanted.metadata.uid = existing.and_then(ResourceExt::uid);
-            wanted.metadata.resource_version = existing.and_then(ResourceExt::resource_version);
-            let apply_options = ApplyOptions {
-                force: true,
-                ..apply_options.for_new_object()
-            };
-            let (_, created) = self.apply_one(&wanted, apply_options).await?;
-            change = if created {
-                ApplyResult::Created
-            } else {
-                ApplyResult::Configured
-            };
-        }
-        let object = qualified_name(&wanted);
-        Ok(Some(AppliedObject { object, change }))
     }
+    let object = qualified_name(&wanted);
+    Ok(Some(AppliedObject { object, change }))
 }
 
 /// A copy in another namespace must not take the original's addresses, and with them its clients.

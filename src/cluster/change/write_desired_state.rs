@@ -35,110 +35,112 @@ pub(crate) enum Written {
     Stale,
 }
 
-impl Cluster {
-    /// Writes the intent and the set of servers to be removed permanently, if neither has changed
-    /// since it was observed.
-    pub(crate) async fn set_intent(
-        &self,
-        seen: &Observed,
-        desired: &Ensemble,
-        leaving: &BTreeSet<ServerId>,
-    ) -> Result<Written, Fault> {
-        let list = if leaving.is_empty() {
-            Value::Null
-        } else {
-            identity_secret::id_list(leaving.iter().copied()).into()
-        };
-        self.write_intent(seen, desired, None, json!({labels::LEAVING: list}))
-            .await
-    }
+/// Writes the intent and the set of servers to be removed permanently, if neither has changed
+/// since it was observed.
+pub(crate) async fn set_intent(
+    cluster: &Cluster,
+    seen: &Observed,
+    desired: &Ensemble,
+    leaving: &BTreeSet<ServerId>,
+) -> Result<Written, Fault> {
+    let list = if leaving.is_empty() {
+        Value::Null
+    } else {
+        identity_secret::id_list(leaving.iter().copied()).into()
+    };
+    write_intent(cluster, seen, desired, None, json!({labels::LEAVING: list})).await
+}
 
-    /// Writes the intent if it is unchanged, and saves the observed one for rollback if it is a
-    /// target for that. Otherwise, its predecessor is kept.
-    pub(crate) async fn write_desired(
-        &self,
-        seen: &Observed,
-        desired: &Ensemble,
-    ) -> Result<Written, Fault> {
-        let before = seen
-            .ensemble()
-            .filter(|_| is_rollback_target(seen, desired));
-        self.write_intent(seen, desired, before, json!({labels::UPDATING: "true"}))
-            .await
-    }
+/// Writes the intent if it is unchanged, and saves the observed one for rollback if it is a
+/// target for that. Otherwise, its predecessor is kept.
+pub(crate) async fn write_desired(
+    cluster: &Cluster,
+    seen: &Observed,
+    desired: &Ensemble,
+) -> Result<Written, Fault> {
+    let before = seen
+        .ensemble()
+        .filter(|_| is_rollback_target(seen, desired));
+    write_intent(
+        cluster,
+        seen,
+        desired,
+        before,
+        json!({labels::UPDATING: "true"}),
+    )
+    .await
+}
 
-    /// Edits the intent and, during an update, the one before it, so that going back keeps the edit.
-    pub(crate) async fn edit_intents(
-        &self,
-        seen: &Observed,
-        current: &Ensemble,
-        edit: fn(&Ensemble) -> Ensemble,
-    ) -> Result<Written, Fault> {
-        let before = seen.intent_before_update().map(edit);
-        self.write_intent(seen, &edit(current), before.as_ref(), json!({}))
-            .await
-    }
+/// Edits the intent and, during an update, the one before it, so that going back keeps the edit.
+pub(crate) async fn edit_intents(
+    cluster: &Cluster,
+    seen: &Observed,
+    current: &Ensemble,
+    edit: fn(&Ensemble) -> Ensemble,
+) -> Result<Written, Fault> {
+    let before = seen.intent_before_update().map(edit);
+    write_intent(cluster, seen, &edit(current), before.as_ref(), json!({})).await
+}
 
-    /// Records how far the update to the observed intent has come, if that has not changed since.
-    pub(crate) async fn record_progress(
-        &self,
-        seen: &Observed,
-        desired: &Ensemble,
-        progress: &UpdateProgress,
-    ) -> Result<Written, Fault> {
-        let record = json!({labels::UPDATING: json!(progress).to_string()});
-        self.write_intent(seen, desired, None, record).await
-    }
+/// Records how far the update to the observed intent has come, if that has not changed since.
+pub(crate) async fn record_progress(
+    cluster: &Cluster,
+    seen: &Observed,
+    desired: &Ensemble,
+    progress: &UpdateProgress,
+) -> Result<Written, Fault> {
+    let record = json!({labels::UPDATING: json!(progress).to_string()});
+    write_intent(cluster, seen, desired, None, record).await
+}
 
-    /// Records that all servers run the observed intent, if it has not changed since.
-    pub(crate) async fn end_update(
-        &self,
-        seen: &Observed,
-        desired: &Ensemble,
-    ) -> Result<Written, Fault> {
-        let none = json!({labels::UPDATING: Value::Null});
-        self.write_intent(seen, desired, None, none).await
-    }
+/// Records that all servers run the observed intent, if it has not changed since.
+pub(crate) async fn end_update(
+    cluster: &Cluster,
+    seen: &Observed,
+    desired: &Ensemble,
+) -> Result<Written, Fault> {
+    let none = json!({labels::UPDATING: Value::Null});
+    write_intent(cluster, seen, desired, None, none).await
+}
 
-    async fn write_intent(
-        &self,
-        seen: &Observed,
-        desired: &Ensemble,
-        before: Option<&Ensemble>,
-        mut annotations: Value,
-    ) -> Result<Written, Fault> {
-        let api = self.api::<ConfigMap>();
-        let now = api.get(&seen.name.intent()).await?;
-        let same = store::intent(Some(&now)) == seen.intent
-            && object_facts::ids(&now.metadata, labels::LEAVING) == seen.leaving
-            && store::is_updating(&now) == seen.updating
-            && is_same(store::change(&now).as_ref(), seen.change.as_ref());
-        if !same {
-            return Ok(Written::Stale);
-        }
-        let overruled = hold::overruled_fields(seen, desired);
-        if let Some(mut record) = store::applied_record(&now).filter(|_| !overruled.is_empty()) {
-            record.history.held.extend(overruled);
-            annotations[HISTORY] = json!(record.history).to_string().into();
-        }
-        let wanted = config_maps::intent(desired, before);
-        let patch = json!({
-            "metadata": {
-                "resourceVersion": now.resource_version(),
-                "annotations": annotations,
-                "labels": labels::versioned(desired),
-            },
-            "data": wanted.data,
-        });
-        let params = PatchParams {
-            field_manager: Some(labels::MANAGER.to_owned()),
-            ..PatchParams::default()
-        };
-        let (name, patch) = (seen.name.intent(), Patch::Merge(patch));
-        match api.patch(&name, &params, &patch).await.map_err(Fault::from) {
-            Err(fault) if fault.is_conflict() => Ok(Written::Stale),
-            result => result.map(|_| Written::Done),
-        }
+async fn write_intent(
+    cluster: &Cluster,
+    seen: &Observed,
+    desired: &Ensemble,
+    before: Option<&Ensemble>,
+    mut annotations: Value,
+) -> Result<Written, Fault> {
+    let api = cluster.api::<ConfigMap>();
+    let now = api.get(&seen.name.intent()).await?;
+    let same = store::intent(Some(&now)) == seen.intent
+        && object_facts::ids(&now.metadata, labels::LEAVING) == seen.leaving
+        && store::is_updating(&now) == seen.updating
+        && is_same(store::change(&now).as_ref(), seen.change.as_ref());
+    if !same {
+        return Ok(Written::Stale);
+    }
+    let overruled = hold::overruled_fields(seen, desired);
+    if let Some(mut record) = store::applied_record(&now).filter(|_| !overruled.is_empty()) {
+        record.history.held.extend(overruled);
+        annotations[HISTORY] = json!(record.history).to_string().into();
+    }
+    let wanted = config_maps::intent(desired, before);
+    let patch = json!({
+        "metadata": {
+            "resourceVersion": now.resource_version(),
+            "annotations": annotations,
+            "labels": labels::versioned(desired),
+        },
+        "data": wanted.data,
+    });
+    let params = PatchParams {
+        field_manager: Some(labels::MANAGER.to_owned()),
+        ..PatchParams::default()
+    };
+    let (name, patch) = (seen.name.intent(), Patch::Merge(patch));
+    match api.patch(&name, &params, &patch).await.map_err(Fault::from) {
+        Err(fault) if fault.is_conflict() => Ok(Written::Stale),
+        result => result.map(|_| Written::Done),
     }
 }
 

@@ -75,126 +75,130 @@ impl ExistingSchedule {
     }
 }
 
-impl Cluster {
-    /// Returns the schedule of an ensemble with these settings, or `None` if none can be seen.
-    pub(crate) async fn existing_schedule(
-        &self,
-        namespace: &str,
-        ensemble: &Ensemble,
-    ) -> Option<ExistingSchedule> {
-        let name = &ensemble.name;
-        let job = self.schedule_cron_job(namespace, name).await.transpose()?;
-        let map = self.schedule_config_map(namespace, name).await;
-        let record = map.as_ref().and_then(ScheduleRecord::read);
-        let flags = match &job {
-            Ok(job) => schedule_flags(job),
-            Err(_) if map.is_none() => return None,
-            Err(_) => record.as_ref().and_then(|it| it.flags.clone()),
-        };
-        let encrypts = flags.as_deref().is_some_and(encrypts);
-        let registered = if encrypts {
-            self.registered_secret_names(namespace, name).await
-        } else {
-            Ok(BTreeSet::new())
-        };
-        let roles: Api<Role> = Api::namespaced(self.client.clone(), namespace);
-        let format = record.as_ref().and_then(|it| it.format);
-        Some(ExistingSchedule {
-            is_outdated: format.unwrap_or(1) < store::format(ensemble),
-            flags,
-            cron_job_fault: job.err(),
-            role: roles.get_opt(&name.backup_job()).await.map_err(Fault::from),
-            record,
-            knows_all_needed: registered.is_ok(),
-            needed: scheduled_backup_access::job_secrets(
-                ensemble,
-                encrypts,
-                &registered.unwrap_or_default(),
-            ),
-        })
-    }
+/// Returns the schedule of an ensemble with these settings, or `None` if none can be seen.
+pub(crate) async fn existing_schedule(
+    cluster: &Cluster,
+    namespace: &str,
+    ensemble: &Ensemble,
+) -> Option<ExistingSchedule> {
+    let name = &ensemble.name;
+    let job = schedule_cron_job(cluster, namespace, name)
+        .await
+        .transpose()?;
+    let map = schedule_config_map(cluster, namespace, name).await;
+    let record = map.as_ref().and_then(ScheduleRecord::read);
+    let flags = match &job {
+        Ok(job) => schedule_flags(job),
+        Err(_) if map.is_none() => return None,
+        Err(_) => record.as_ref().and_then(|it| it.flags.clone()),
+    };
+    let encrypts = flags.as_deref().is_some_and(encrypts);
+    let registered = if encrypts {
+        registered_secret_names(cluster, namespace, name).await
+    } else {
+        Ok(BTreeSet::new())
+    };
+    let roles: Api<Role> = Api::namespaced(cluster.client.clone(), namespace);
+    let format = record.as_ref().and_then(|it| it.format);
+    Some(ExistingSchedule {
+        is_outdated: format.unwrap_or(1) < store::format(ensemble),
+        flags,
+        cron_job_fault: job.err(),
+        role: roles.get_opt(&name.backup_job()).await.map_err(Fault::from),
+        record,
+        knows_all_needed: registered.is_ok(),
+        needed: scheduled_backup_access::job_secrets(
+            ensemble,
+            encrypts,
+            &registered.unwrap_or_default(),
+        ),
+    })
+}
 
-    /// Returns the format of settings that the image of the existing schedule knows.
-    pub(crate) async fn schedule_format(&self, name: &EnsembleName) -> Option<u32> {
-        ScheduleRecord::read(&self.schedule_config_map(&self.namespace, name).await?)?.format
-    }
+/// Returns the format of settings that the image of the existing schedule knows.
+pub(crate) async fn schedule_format(cluster: &Cluster, name: &EnsembleName) -> Option<u32> {
+    ScheduleRecord::read(&schedule_config_map(cluster, &cluster.namespace, name).await?)?.format
+}
 
-    /// Adds whether the jobs of a schedule may read their Secrets, if they need any.
-    pub(crate) async fn add_schedule_access(&self, seen: &mut Observed) {
-        if (seen.has_backup_schedule() || matches!(seen.inspection.backups, Fact::Known(Some(_))))
-            && let Some(ensemble) = seen.ensemble()
-            && let Some(schedule) = self.existing_schedule(&seen.namespace, ensemble).await
-            && !schedule.needed.is_empty()
-        {
-            seen.inspection.schedule_access = Some(schedule.access(&seen.name));
-        }
+/// Adds whether the jobs of a schedule may read their Secrets, if they need any.
+pub(crate) async fn add_schedule_access(cluster: &Cluster, seen: &mut Observed) {
+    if (seen.has_backup_schedule() || matches!(seen.inspection.backups, Fact::Known(Some(_))))
+        && let Some(ensemble) = seen.ensemble()
+        && let Some(schedule) = existing_schedule(cluster, &seen.namespace, ensemble).await
+        && !schedule.needed.is_empty()
+    {
+        seen.inspection.schedule_access = Some(schedule.access(&seen.name));
     }
+}
 
-    /// Returns the schedule's CronJob, but not another that only has its name.
-    pub(crate) async fn schedule_cron_job(
-        &self,
-        namespace: &str,
-        name: &EnsembleName,
-    ) -> Result<Option<CronJob>, Fault> {
-        let jobs: Api<CronJob> = Api::namespaced(self.client.clone(), namespace);
-        let job = jobs.get_opt(&name.backup_job()).await?;
-        Ok(job.filter(|it| {
-            object_facts::label(&it.metadata, labels::MANAGED_BY) == Some(labels::MANAGER)
-        }))
-    }
+/// Returns the schedule's CronJob, but not another that only has its name.
+pub(crate) async fn schedule_cron_job(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &EnsembleName,
+) -> Result<Option<CronJob>, Fault> {
+    let jobs: Api<CronJob> = Api::namespaced(cluster.client.clone(), namespace);
+    let job = jobs.get_opt(&name.backup_job()).await?;
+    Ok(job.filter(|it| {
+        object_facts::label(&it.metadata, labels::MANAGED_BY) == Some(labels::MANAGER)
+    }))
+}
 
-    /// Uses a list, which the Role of `check` allows.
-    async fn schedule_config_map(&self, namespace: &str, name: &EnsembleName) -> Option<ConfigMap> {
-        let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
-        let params = ListParams::default().fields(&format!("metadata.name={}", name.backup_job()));
-        let mut found = maps.list(&params).await.ok()?.into_iter();
-        found.find(|it| object_facts::is_ours(&it.metadata, name))
-    }
+/// Uses a list, which the Role of `check` allows.
+async fn schedule_config_map(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &EnsembleName,
+) -> Option<ConfigMap> {
+    let maps: Api<ConfigMap> = Api::namespaced(cluster.client.clone(), namespace);
+    let params = ListParams::default().fields(&format!("metadata.name={}", name.backup_job()));
+    let mut found = maps.list(&params).await.ok()?.into_iter();
+    found.find(|it| object_facts::is_ours(&it.metadata, name))
+}
 
-    /// Returns the names of the Secrets that the identity records, without fetching its password.
-    pub(crate) async fn registered_secret_names(
-        &self,
-        namespace: &str,
-        name: &EnsembleName,
-    ) -> Result<BTreeSet<String>, Fault> {
-        let identity = self.identity_metadata(namespace, name).await?;
-        Ok(identity_secret::registered(&identity))
-    }
+/// Returns the names of the Secrets that the identity records, without fetching its password.
+pub(crate) async fn registered_secret_names(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &EnsembleName,
+) -> Result<BTreeSet<String>, Fault> {
+    let identity = identity_metadata(cluster, namespace, name).await?;
+    Ok(identity_secret::registered(&identity))
+}
 
-    /// Returns the identity without its data, or an empty Secret if there is none.
-    pub(crate) async fn identity_metadata(
-        &self,
-        namespace: &str,
-        name: &EnsembleName,
-    ) -> Result<Secret, Fault> {
-        let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
-        let found = secrets.get_metadata_opt(&name.identity()).await?;
-        Ok(Secret {
-            metadata: found.map(|it| it.metadata).unwrap_or_default(),
-            ..Secret::default()
-        })
-    }
+/// Returns the identity without its data, or an empty Secret if there is none.
+pub(crate) async fn identity_metadata(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &EnsembleName,
+) -> Result<Secret, Fault> {
+    let secrets: Api<Secret> = Api::namespaced(cluster.client.clone(), namespace);
+    let found = secrets.get_metadata_opt(&name.identity()).await?;
+    Ok(Secret {
+        metadata: found.map(|it| it.metadata).unwrap_or_default(),
+        ..Secret::default()
+    })
+}
 
-    /// Returns the status of scheduled backups, if there is a schedule.
-    pub(crate) async fn backups(
-        &self,
-        namespace: &str,
-        name: &EnsembleName,
-    ) -> Fact<Option<Backups>> {
-        let jobs: Api<CronJob> = Api::namespaced(self.client.clone(), namespace);
-        let job = jobs.get_opt(&name.backup_job()).await;
-        job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
-    }
+/// Returns the status of scheduled backups, if there is a schedule.
+pub(crate) async fn backups(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &EnsembleName,
+) -> Fact<Option<Backups>> {
+    let jobs: Api<CronJob> = Api::namespaced(cluster.client.clone(), namespace);
+    let job = jobs.get_opt(&name.backup_job()).await;
+    job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups_of)))
+}
 
-    /// Reads a CronJob of the ensemble, for [`runs_of`].
-    pub(crate) async fn cron_job_of(
-        &self,
-        seen: &Observed,
-        named: fn(&EnsembleName) -> String,
-    ) -> Result<Option<CronJob>, Fault> {
-        let jobs: Api<CronJob> = Api::namespaced(self.client.clone(), &seen.namespace);
-        Ok(jobs.get_opt(&named(&seen.name)).await?)
-    }
+/// Reads a CronJob of the ensemble, for [`runs_of`].
+pub(crate) async fn cron_job_of(
+    cluster: &Cluster,
+    seen: &Observed,
+    named: fn(&EnsembleName) -> String,
+) -> Result<Option<CronJob>, Fault> {
+    let jobs: Api<CronJob> = Api::namespaced(cluster.client.clone(), &seen.namespace);
+    Ok(jobs.get_opt(&named(&seen.name)).await?)
 }
 
 /// Returns the runs of a CronJob, and notes if it is from another namespace.
@@ -205,10 +209,10 @@ pub(crate) fn runs_of(
     if let Some(original) = job.iter().flatten().find_map(copied_namespace::of_cron_job) {
         seen.copied_from = Some(original);
     }
-    job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
+    job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups_of)))
 }
 
-fn backups(job: CronJob) -> Backups {
+fn backups_of(job: CronJob) -> Backups {
     let status = job.status.unwrap_or_default();
     let due = seconds(status.last_schedule_time.as_ref());
     let pause = job

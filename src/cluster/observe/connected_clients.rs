@@ -12,6 +12,8 @@ use kube::api::ObjectMeta;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::logs;
+use crate::cluster::observe::logs::search_log;
 use crate::cluster::server::access::Access;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::log_lines;
@@ -51,120 +53,126 @@ pub(crate) enum ListingError {
     Failed(String),
 }
 
-impl Cluster {
-    /// Returns a server's connections that have a session, from `cons` or else from its AdminServer.
-    pub(crate) async fn client_connections(
-        &self,
-        pod: &observed::Pod,
-    ) -> Result<Vec<ClientConnection>, ListingError> {
-        let dial = self.dial(&self.namespace);
-        let server = Access::new(&*dial, pod, self.deadline());
-        let listed = async {
-            let mut all = from_cons(server, false).await?;
-            if let Some(secure) = server.at_tls_port() {
-                all.extend(from_cons(secure, true).await?);
-            }
-            Ok(all)
-        };
-        match listed.await {
-            Err(why) => from_admin_server(server).await.ok_or(why),
-            listed => listed,
+/// Returns a server's connections that have a session, from `cons` or else from its AdminServer.
+pub(crate) async fn client_connections(
+    cluster: &Cluster,
+    pod: &observed::Pod,
+) -> Result<Vec<ClientConnection>, ListingError> {
+    let dial = cluster.dial(&cluster.namespace);
+    let server = Access::new(&*dial, pod, cluster.deadline());
+    let listed = async {
+        let mut all = from_cons(server, false).await?;
+        if let Some(secure) = server.at_tls_port() {
+            all.extend(from_cons(secure, true).await?);
         }
+        Ok(all)
+    };
+    match listed.await {
+        Err(why) => from_admin_server(server).await.ok_or(why),
+        listed => listed,
     }
+}
 
-    /// Returns the sessions whose SASL login is in a server's log, with their users. No command reports logins.
-    pub(crate) async fn sasl_sessions(&self, pod: &observed::Pod) -> Option<BTreeMap<u64, String>> {
-        let logins = self.search_log(pod, None, |_, line| {
-            let (before, after) = line.trim_end().split_once(log_lines::SASL_LOGIN.text)?;
-            let user = after.split_once(": ").map_or("", |(_, user)| user);
-            Some((session_id(before.rsplit(' ').next()?)?, user.to_owned()))
-        });
-        logins.await.map(BTreeMap::from_iter)
-    }
+/// Returns the sessions whose SASL login is in a server's log, with their users. No command reports logins.
+pub(crate) async fn sasl_sessions(
+    cluster: &Cluster,
+    pod: &observed::Pod,
+) -> Option<BTreeMap<u64, String>> {
+    let logins = search_log(cluster, pod, None, |_, line| {
+        let (before, after) = line.trim_end().split_once(log_lines::SASL_LOGIN.text)?;
+        let user = after.split_once(": ").map_or("", |(_, user)| user);
+        Some((session_id(before.rsplit(' ').next()?)?, user.to_owned()))
+    });
+    logins.await.map(BTreeMap::from_iter)
+}
 
-    /// Returns the addresses of the clients that may be logged in with SASL as this user, and whether
-    /// the log shows that they are.
-    pub(crate) async fn sasl_clients(
-        &self,
-        pod: &observed::Pod,
-        user: &str,
-        logs_logins: bool,
-    ) -> Option<Vec<(IpAddr, bool)>> {
-        let logins = self.sasl_sessions(pod).await?;
-        let beginning = self.log_beginning(pod).await.filter(|_| logs_logins);
-        let all = self.client_connections(pod).await.ok()?.into_iter();
-        let found = all.filter(|it| !it.address.is_loopback()).filter_map(|it| {
-            match logins.get(&it.session) {
+/// Returns the addresses of the clients that may be logged in with SASL as this user, and whether
+/// the log shows that they are.
+pub(crate) async fn sasl_clients(
+    cluster: &Cluster,
+    pod: &observed::Pod,
+    user: &str,
+    logs_logins: bool,
+) -> Option<Vec<(IpAddr, bool)>> {
+    let logins = sasl_sessions(cluster, pod).await?;
+    let beginning = logs::log_beginning(cluster, pod)
+        .await
+        .filter(|_| logs_logins);
+    let all = client_connections(cluster, pod).await.ok()?.into_iter();
+    let found =
+        all.filter(|it| !it.address.is_loopback())
+            .filter_map(|it| match logins.get(&it.session) {
                 Some(name) => (name == user).then_some((it.address, true)),
                 None => (!it.is_covered_by(beginning)).then_some((it.address, false)),
-            }
-        });
-        Some(found.collect())
-    }
+            });
+    Some(found.collect())
+}
 
-    /// Returns the Unix times, in milliseconds, at which a server accepted a client's certificate.
-    /// The plugin itself presents that of the servers.
-    pub(crate) async fn certificate_logins(
-        &self,
-        name: &EnsembleName,
-        pod: &observed::Pod,
-    ) -> Option<Vec<i64>> {
-        let own = format!("'CN={name} servers'");
-        let logins = self.search_log(pod, None, |time, line| {
-            (line.contains(log_lines::CERTIFICATE_LOGIN.text) && !line.contains(&own))
-                .then(|| time.as_millisecond())
-        });
-        logins.await
-    }
+/// Returns the Unix times, in milliseconds, at which a server accepted a client's certificate.
+/// The plugin itself presents that of the servers.
+pub(crate) async fn certificate_logins(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    pod: &observed::Pod,
+) -> Option<Vec<i64>> {
+    let own = format!("'CN={name} servers'");
+    let logins = search_log(cluster, pod, None, |time, line| {
+        (line.contains(log_lines::CERTIFICATE_LOGIN.text) && !line.contains(&own))
+            .then(|| time.as_millisecond())
+    });
+    logins.await
+}
 
-    /// Returns a pod's addresses, or `None` if it does not exist.
-    pub(crate) async fn addresses_of_pod(
-        &self,
-        namespace: &str,
-        name: &str,
-    ) -> Result<Option<Vec<IpAddr>>, Fault> {
-        let params = ListParams::default().fields(&format!("metadata.name={name}"));
-        let pod: Option<Pod> = Api::namespaced(self.client.clone(), namespace)
-            .list(&params)
-            .await?
-            .items
-            .pop();
-        Ok(pod.map(|pod| pod_addresses(&pod).collect()))
-    }
+/// Returns a pod's addresses, or `None` if it does not exist.
+pub(crate) async fn addresses_of_pod(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &str,
+) -> Result<Option<Vec<IpAddr>>, Fault> {
+    let params = ListParams::default().fields(&format!("metadata.name={name}"));
+    let pod: Option<Pod> = Api::namespaced(cluster.client.clone(), namespace)
+        .list(&params)
+        .await?
+        .items
+        .pop();
+    Ok(pod.map(|pod| pod_addresses(&pod).collect()))
+}
 
-    /// Returns `NAMESPACE/NAME` of the running pod with this address, among those that may be listed.
-    pub(crate) async fn pod_with_address(&self, address: IpAddr) -> Option<String> {
-        let pod = self.client_pod(address).await.ok()??;
-        Some(format!("{}/{}", pod.namespace?, pod.name?))
-    }
+/// Returns `NAMESPACE/NAME` of the running pod with this address, among those that may be listed.
+pub(crate) async fn pod_with_address(cluster: &Cluster, address: IpAddr) -> Option<String> {
+    let pod = client_pod(cluster, address).await.ok()??;
+    Some(format!("{}/{}", pod.namespace?, pod.name?))
+}
 
-    /// Names a client by its pod, if that can be found.
-    pub(crate) async fn describe_client(&self, address: IpAddr) -> String {
-        match self.pod_with_address(address).await {
-            Some(pod) => format!("pod {pod} ({address})"),
-            None => format!("client {address}"),
+/// Names a client by its pod, if that can be found.
+pub(crate) async fn describe_client(cluster: &Cluster, address: IpAddr) -> String {
+    match pod_with_address(cluster, address).await {
+        Some(pod) => format!("pod {pod} ({address})"),
+        None => format!("client {address}"),
+    }
+}
+
+/// Finds the running pod with this address. Fails if it is not in the current namespace, and the
+/// others may not be listed.
+pub(crate) async fn client_pod(
+    cluster: &Cluster,
+    address: IpAddr,
+) -> Result<Option<ObjectMeta>, Fault> {
+    let params = ListParams::default()
+        .fields(&format!("status.podIP={address},status.phase=Running"))
+        .match_any();
+    for api in [cluster.api::<Pod>(), Api::all(cluster.client.clone())] {
+        let pods = api.list(&params).await?;
+        // A node's address does not identify one of its pods.
+        if let Some(pod) = pods.iter().find(|it| {
+            it.spec
+                .as_ref()
+                .is_some_and(|spec| spec.host_network != Some(true))
+        }) {
+            return Ok(Some(pod.metadata.clone()));
         }
     }
-
-    /// Finds the running pod with this address. Fails if it is not in the current namespace, and the
-    /// others may not be listed.
-    pub(crate) async fn client_pod(&self, address: IpAddr) -> Result<Option<ObjectMeta>, Fault> {
-        let params = ListParams::default()
-            .fields(&format!("status.podIP={address},status.phase=Running"))
-            .match_any();
-        for api in [self.api::<Pod>(), Api::all(self.client.clone())] {
-            let pods = api.list(&params).await?;
-            // A node's address does not identify one of its pods.
-            if let Some(pod) = pods.iter().find(|it| {
-                it.spec
-                    .as_ref()
-                    .is_some_and(|spec| spec.host_network != Some(true))
-            }) {
-                return Ok(Some(pod.metadata.clone()));
-            }
-        }
-        Ok(None)
-    }
+    Ok(None)
 }
 
 async fn from_cons(

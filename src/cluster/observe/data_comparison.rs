@@ -32,35 +32,33 @@ const MAX_SAMPLES: usize = 12;
 /// The time in which a server can finish the transaction that it was applying at the last sample.
 const PAUSE: Duration = Duration::from_millis(50);
 
-impl Cluster {
-    /// Compares each serving follower and observer with the leader. The probe's responses settle
-    /// most comparisons, and `with_digests` asks for the mismatch counts that they lack.
-    pub(crate) async fn compare_data(
-        &self,
-        seen: &Observed,
-        with_digests: bool,
-    ) -> BTreeMap<ServerId, Comparison> {
-        let dial = &*self.dial(&seen.namespace);
-        let learners = seen
-            .serving()
-            .filter(|(_, it)| matches!(it.mode, Mode::Follower | Mode::Observer));
-        let each = learners.map(|(member, own)| async move {
-            let (leading, leader) = seen.leader()?;
-            let servers = Sample {
-                own: Access::new(dial, member.pod.as_ref()?, self.deadline()),
-                leader: Access::new(dial, leading.pod.as_ref()?, self.deadline()),
-            };
-            let (probed, limit) = (Sample { own, leader }, self.deadline() * 2);
-            let (counts, digests) = join(
-                timeout(limit, compare_counts(servers, probed)),
-                timeout(limit, compare_digests(servers, probed, with_digests)),
-            )
-            .await;
-            let results = [counts, digests].into_iter().flatten().flatten();
-            Some((member.id, results.fold(Comparison::Unknown, Comparison::or)))
-        });
-        join_all(each).await.into_iter().flatten().collect()
-    }
+/// Compares each serving follower and observer with the leader. The probe's responses settle
+/// most comparisons, and `with_digests` asks for the mismatch counts that they lack.
+pub(crate) async fn compare_data(
+    cluster: &Cluster,
+    seen: &Observed,
+    with_digests: bool,
+) -> BTreeMap<ServerId, Comparison> {
+    let dial = &*cluster.dial(&seen.namespace);
+    let learners = seen
+        .serving()
+        .filter(|(_, it)| matches!(it.mode, Mode::Follower | Mode::Observer));
+    let each = learners.map(|(member, own)| async move {
+        let (leading, leader) = seen.leader()?;
+        let servers = Sample {
+            own: Access::new(dial, member.pod.as_ref()?, cluster.deadline()),
+            leader: Access::new(dial, leading.pod.as_ref()?, cluster.deadline()),
+        };
+        let (probed, limit) = (Sample { own, leader }, cluster.deadline() * 2);
+        let (counts, digests) = join(
+            timeout(limit, compare_counts(servers, probed)),
+            timeout(limit, compare_digests(servers, probed, with_digests)),
+        )
+        .await;
+        let results = [counts, digests].into_iter().flatten().flatten();
+        Some((member.id, results.fold(Comparison::Unknown, Comparison::or)))
+    });
+    join_all(each).await.into_iter().flatten().collect()
 }
 
 async fn compare_counts(

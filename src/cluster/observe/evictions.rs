@@ -19,35 +19,36 @@ const RECENT: i64 = 600;
 /// preceded it.
 const FIRST_POD_WINDOW: i64 = 10;
 
-impl Cluster {
-    /// Returns each server's recent eviction messages, newest last. One list serves all pods, and
-    /// it is fetched only if a pod was recently recreated.
-    pub(crate) async fn evictions(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, Vec<String>>> {
-        let since = (seen.now - RECENT).max(seen.created.unwrap_or(0) + FIRST_POD_WINDOW);
-        let recreated: Vec<(ServerId, &String)> = seen
-            .members
-            .values()
-            .filter_map(|member| {
-                let pod = member.pod.as_ref().filter(|it| Some(since) < it.created)?;
-                Some((member.id, &pod.name))
-            })
-            .collect();
-        if recreated.is_empty() {
-            return Fact::Known(BTreeMap::new());
-        }
-        let api: Api<Event> = Api::namespaced(self.client.clone(), &seen.namespace);
-        let evicted = ListParams::default().fields("involvedObject.kind=Pod,reason=Evicted");
-        let Ok(events) = lists::list(&api, &evicted).await else {
-            return Fact::Unknown;
-        };
-        let messages = recreated.into_iter().map(|(id, pod)| {
-            let own = events
-                .iter()
-                .filter(|it| it.involved_object.name.as_ref() == Some(pod));
-            (id, eviction_messages(own.cloned().collect(), since))
-        });
-        Fact::Known(messages.collect())
+/// Returns each server's recent eviction messages, newest last. One list serves all pods, and
+/// it is fetched only if a pod was recently recreated.
+pub(crate) async fn evictions(
+    cluster: &Cluster,
+    seen: &Observed,
+) -> Fact<BTreeMap<ServerId, Vec<String>>> {
+    let since = (seen.now - RECENT).max(seen.created.unwrap_or(0) + FIRST_POD_WINDOW);
+    let recreated: Vec<(ServerId, &String)> = seen
+        .members
+        .values()
+        .filter_map(|member| {
+            let pod = member.pod.as_ref().filter(|it| Some(since) < it.created)?;
+            Some((member.id, &pod.name))
+        })
+        .collect();
+    if recreated.is_empty() {
+        return Fact::Known(BTreeMap::new());
     }
+    let api: Api<Event> = Api::namespaced(cluster.client.clone(), &seen.namespace);
+    let evicted = ListParams::default().fields("involvedObject.kind=Pod,reason=Evicted");
+    let Ok(events) = lists::list(&api, &evicted).await else {
+        return Fact::Unknown;
+    };
+    let messages = recreated.into_iter().map(|(id, pod)| {
+        let own = events
+            .iter()
+            .filter(|it| it.involved_object.name.as_ref() == Some(pod));
+        (id, eviction_messages(own.cloned().collect(), since))
+    });
+    Fact::Known(messages.collect())
 }
 
 fn eviction_messages(mut events: Vec<Event>, since: i64) -> Vec<String> {

@@ -9,7 +9,9 @@ use kube::Api;
 use kube::core::ObjectMeta;
 
 use crate::cluster::Cluster;
+use crate::cluster::observe::backup_schedule::cron_job_of;
 use crate::cluster::observe::backup_schedule::runs_of;
+use crate::cluster::observe::evictions::evictions;
 use crate::cluster::observe::lists::Scope;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -44,75 +46,77 @@ impl FetchedIdentity {
     }
 }
 
-impl Cluster {
-    /// Returns the identity, if it exists. Fetches only the Secret's metadata, unless another
-    /// manager wrote its data.
-    pub(crate) async fn identity(&self, namespace: &str, name: &EnsembleName) -> FetchedIdentity {
-        let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
-        let found = secrets.get_metadata_opt(&name.identity()).await;
-        let existing = found.as_ref().ok().and_then(Option::as_ref);
-        let registered = existing.map(|it| registry(&it.metadata));
-        let found = match found {
-            Ok(Some(it)) if editor(&it.metadata).is_some() => {
-                let whole = secrets.get_opt(&name.identity()).await;
-                whole.map(|it| it.as_ref().map(edited_identity))
-            }
-            found => found.map(|it| it.map(|it| unedited_identity(&it.metadata))),
-        };
-        FetchedIdentity {
-            identity: found.map_or(Fact::Unknown, Fact::Known),
-            registered,
+/// Returns the identity, if it exists. Fetches only the Secret's metadata, unless another
+/// manager wrote its data.
+pub(crate) async fn identity(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &EnsembleName,
+) -> FetchedIdentity {
+    let secrets: Api<Secret> = Api::namespaced(cluster.client.clone(), namespace);
+    let found = secrets.get_metadata_opt(&name.identity()).await;
+    let existing = found.as_ref().ok().and_then(Option::as_ref);
+    let registered = existing.map(|it| registry(&it.metadata));
+    let found = match found {
+        Ok(Some(it)) if editor(&it.metadata).is_some() => {
+            let whole = secrets.get_opt(&name.identity()).await;
+            whole.map(|it| it.as_ref().map(edited_identity))
+        }
+        found => found.map(|it| it.map(|it| unedited_identity(&it.metadata))),
+    };
+    FetchedIdentity {
+        identity: found.map_or(Fact::Unknown, Fact::Known),
+        registered,
+    }
+}
+
+/// Lists the unedited identities in a scope. Needs permission to list Secrets.
+pub(crate) async fn identities(cluster: &Cluster, scope: &Scope) -> Option<UneditedIdentities> {
+    let secrets: Api<Secret> = scope.api(&cluster.client);
+    let ours = format!("{}={}", labels::MANAGED_BY, labels::MANAGER);
+    let (mut params, mut all) = (scope.params().labels(&ours), Vec::new());
+    loop {
+        let page = secrets.list_metadata(&params).await.ok()?;
+        let metadata = page.items.into_iter().map(|it| it.metadata);
+        all.extend(metadata.filter_map(unedited_entry));
+        match page.metadata.continue_.filter(|token| !token.is_empty()) {
+            Some(token) => params = params.continue_token(&token),
+            None => return Some(UneditedIdentities(all.into_iter().collect())),
         }
     }
+}
 
-    /// Lists the unedited identities in a scope. Needs permission to list Secrets.
-    pub(crate) async fn identities(&self, scope: &Scope) -> Option<UneditedIdentities> {
-        let secrets: Api<Secret> = scope.api(&self.client);
-        let ours = format!("{}={}", labels::MANAGED_BY, labels::MANAGER);
-        let (mut params, mut all) = (scope.params().labels(&ours), Vec::new());
-        loop {
-            let page = secrets.list_metadata(&params).await.ok()?;
-            let metadata = page.items.into_iter().map(|it| it.metadata);
-            all.extend(metadata.filter_map(unedited_entry));
-            match page.metadata.continue_.filter(|token| !token.is_empty()) {
-                Some(token) => params = params.continue_token(&token),
-                None => return Some(UneditedIdentities(all.into_iter().collect())),
-            }
-        }
+/// Adds the identity, backup schedule and evictions to each managed ensemble. Without `listed`,
+/// identities are fetched individually, unless the first cannot be read.
+pub(crate) async fn add_restricted_facts(
+    cluster: &Cluster,
+    all: &mut [Observed],
+    listed: Option<&UneditedIdentities>,
+) {
+    let mut ours: Vec<&mut Observed> = all.iter_mut().filter(|it| it.is_managed()).collect();
+    let mut asks = listed.is_some();
+    if let Some(first) = ours.first_mut().filter(|_| !asks) {
+        identity(cluster, &first.namespace, &first.name)
+            .await
+            .add_to(first);
+        asks = first.inspection.identity != Fact::Unknown;
     }
-
-    /// Adds the identity, backup schedule and evictions to each managed ensemble. Without `listed`,
-    /// identities are fetched individually, unless the first cannot be read.
-    pub(crate) async fn add_restricted_facts(
-        &self,
-        all: &mut [Observed],
-        listed: Option<&UneditedIdentities>,
-    ) {
-        let mut ours: Vec<&mut Observed> = all.iter_mut().filter(|it| it.is_managed()).collect();
-        let mut asks = listed.is_some();
-        if let Some(first) = ours.first_mut().filter(|_| !asks) {
-            self.identity(&first.namespace, &first.name)
+    let each = stream::iter(ours).for_each_concurrent(CONCURRENCY, |seen| async move {
+        let key = (seen.namespace.clone(), seen.name.identity());
+        if let Some(known) = listed.and_then(|it| it.0.get(&key)) {
+            known.clone().add_to(seen);
+        } else if asks && seen.inspection.identity == Fact::Unknown {
+            identity(cluster, &seen.namespace, &seen.name)
                 .await
-                .add_to(first);
-            asks = first.inspection.identity != Fact::Unknown;
+                .add_to(seen);
         }
-        let each = stream::iter(ours).for_each_concurrent(CONCURRENCY, |seen| async move {
-            let key = (seen.namespace.clone(), seen.name.identity());
-            if let Some(known) = listed.and_then(|it| it.0.get(&key)) {
-                known.clone().add_to(seen);
-            } else if asks && seen.inspection.identity == Fact::Unknown {
-                self.identity(&seen.namespace, &seen.name)
-                    .await
-                    .add_to(seen);
-            }
-            seen.inspection.evictions = self.evictions(seen).await;
-            if seen.has_backup_schedule() {
-                let job = self.cron_job_of(seen, EnsembleName::backup_job).await;
-                seen.inspection.backups = runs_of(seen, job);
-            }
-        });
-        each.await;
-    }
+        seen.inspection.evictions = evictions(cluster, seen).await;
+        if seen.has_backup_schedule() {
+            let job = cron_job_of(cluster, seen, EnsembleName::backup_job).await;
+            seen.inspection.backups = runs_of(seen, job);
+        }
+    });
+    each.await;
 }
 
 fn unedited_entry(metadata: ObjectMeta) -> Option<((String, String), FetchedIdentity)> {

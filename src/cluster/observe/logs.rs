@@ -23,7 +23,7 @@ const SEARCH_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A container of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Container<'a> {
+pub(crate) struct Container<'a> {
     /// The pod's name.
     pub(crate) pod: &'a str,
     /// The container's name.
@@ -32,7 +32,7 @@ pub struct Container<'a> {
 
 /// Limits on how much of a log is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Tail {
+pub(crate) struct Tail {
     /// The maximum number of lines, counted from the end.
     pub(crate) lines: i64,
     /// The maximum number of bytes of those lines.
@@ -89,87 +89,89 @@ pub(crate) async fn tail(
     Ok(without_password(pods.logs(container.pod, &params).await?))
 }
 
-impl Cluster {
-    /// Calls [`tail`] in the current namespace.
-    pub async fn log(&self, container: Container<'_>, wanted: Tail) -> Result<String, Fault> {
-        tail(&self.api(), container, wanted).await
-    }
+/// Calls [`tail`] in the current namespace.
+pub(crate) async fn log(
+    cluster: &Cluster,
+    container: Container<'_>,
+    wanted: Tail,
+) -> Result<String, Fault> {
+    tail(&cluster.api(), container, wanted).await
+}
 
-    /// Returns what `extract` finds in the lines of a server's log, if all can be read in time.
-    pub(crate) async fn search_log<T>(
-        &self,
-        pod: &observed::Pod,
-        since: Option<Since>,
-        mut extract: impl FnMut(Timestamp, &str) -> Option<T>,
-    ) -> Option<Vec<T>> {
-        let read = async {
-            let container = Container {
-                pod: &pod.name,
-                name: &pod.container,
-            };
-            let options = LogOptions {
-                since,
-                ..LogOptions::default()
-            };
-            let mut log = self.open_log(container, options).await.ok()?;
-            let mut found: Vec<T> = Vec::new();
-            while let Some((time, line)) = log.next().await.ok()? {
-                let text = json_log::as_text(line);
-                found.extend(text.lines().filter_map(|line| extract(time, line)));
-            }
-            Some(found)
+/// Returns what `extract` finds in the lines of a server's log, if all can be read in time.
+pub(crate) async fn search_log<T>(
+    cluster: &Cluster,
+    pod: &observed::Pod,
+    since: Option<Since>,
+    mut extract: impl FnMut(Timestamp, &str) -> Option<T>,
+) -> Option<Vec<T>> {
+    let read = async {
+        let container = Container {
+            pod: &pod.name,
+            name: &pod.container,
         };
-        tokio::time::timeout(SEARCH_TIMEOUT, read).await.ok()?
-    }
+        let options = LogOptions {
+            since,
+            ..LogOptions::default()
+        };
+        let mut log = open_log(cluster, container, options).await.ok()?;
+        let mut found: Vec<T> = Vec::new();
+        while let Some((time, line)) = log.next().await.ok()? {
+            let text = json_log::as_text(line);
+            found.extend(text.lines().filter_map(|line| extract(time, line)));
+        }
+        Some(found)
+    };
+    tokio::time::timeout(SEARCH_TIMEOUT, read).await.ok()?
+}
 
-    /// Returns the time of the first line of a server's log. The kubelet serves only the newest file
-    /// of a rotated log, which proves nothing about earlier times.
-    pub(crate) async fn log_beginning(&self, pod: &observed::Pod) -> Option<Timestamp> {
-        let params = LogParams {
-            container: Some(pod.container.clone()),
-            limit_bytes: Some(100),
-            timestamps: true,
-            ..LogParams::default()
-        };
-        let pods: Api<Pod> = self.api();
-        let text = tokio::time::timeout(SEARCH_TIMEOUT, pods.logs(&pod.name, &params))
-            .await
-            .ok()?
-            .ok()?;
-        let first = text.lines().find_map(parse_line).map(|(time, _)| time);
-        first.or(Timestamp::from_second(self.api_time()).ok())
-    }
+/// Returns the time of the first line of a server's log. The kubelet serves only the newest file
+/// of a rotated log, which proves nothing about earlier times.
+pub(crate) async fn log_beginning(cluster: &Cluster, pod: &observed::Pod) -> Option<Timestamp> {
+    let params = LogParams {
+        container: Some(pod.container.clone()),
+        limit_bytes: Some(100),
+        timestamps: true,
+        ..LogParams::default()
+    };
+    let pods: Api<Pod> = cluster.api();
+    let text = tokio::time::timeout(SEARCH_TIMEOUT, pods.logs(&pod.name, &params))
+        .await
+        .ok()?
+        .ok()?;
+    let first = text.lines().find_map(parse_line).map(|(time, _)| time);
+    first.or(Timestamp::from_second(cluster.api_time()).ok())
+}
 
-    /// Opens a log stream. Fails if the container has not run yet, or the requested previous
-    /// instance does not exist.
-    pub(crate) async fn open_log(
-        &self,
-        container: Container<'_>,
-        wanted: LogOptions,
-    ) -> Result<Log, Fault> {
-        let (ago, time) = match wanted.since {
-            Some(Since::Ago(ago)) => (Some(ago), None),
-            Some(Since::Time(time)) => (None, Some(time)),
-            None => (None, None),
-        };
-        let params = LogParams {
-            container: Some(container.name.to_owned()),
-            follow: wanted.follow,
-            previous: wanted.previous,
-            tail_lines: wanted.tail,
-            since_seconds: ago.map(seconds),
-            // Truncate first, because kube rounds to whole seconds and might round up.
-            since_time: time.and_then(|time| Timestamp::from_second(time.as_second()).ok()),
-            timestamps: true,
-            ..LogParams::default()
-        };
-        let pods: Api<Pod> = self.api();
-        let text = pods.log_stream(container.pod, &params).await?;
-        Ok(Log {
-            text: Box::pin(text),
-            part: Vec::new(),
-        })
-    }
+/// Opens a log stream. Fails if the container has not run yet, or the requested previous
+/// instance does not exist.
+pub(crate) async fn open_log(
+    cluster: &Cluster,
+    container: Container<'_>,
+    wanted: LogOptions,
+) -> Result<Log, Fault> {
+    let (ago, time) = match wanted.since {
+        Some(Since::Ago(ago)) => (Some(ago), None),
+        Some(Since::Time(time)) => (None, Some(time)),
+        None => (None, None),
+    };
+    let params = LogParams {
+        container: Some(container.name.to_owned()),
+        follow: wanted.follow,
+        previous: wanted.previous,
+        tail_lines: wanted.tail,
+        since_seconds: ago.map(seconds),
+        // Truncate first, because kube rounds to whole seconds and might round up.
+        since_time: time.and_then(|time| Timestamp::from_second(time.as_second()).ok()),
+        timestamps: true,
+        ..LogParams::default()
+    };
+    let pods: Api<Pod> = cluster.api();
+    let text = pods.log_stream(container.pod, &params).await?;
+    Ok(Log {
+        text: Box::pin(text),
+        part: Vec::new(),
+    })
 }
 
 impl Log {

@@ -13,6 +13,9 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::failure_causes::explain_pod;
+use crate::cluster::observe::failure_causes::unlisted_claim;
+use crate::cluster::observe::placement::all_nodes;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -26,100 +29,96 @@ use crate::plan::scheduling;
 
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 
-impl Cluster {
-    pub(crate) async fn add_node_candidates(&self, seen: &mut Observed) {
-        let helper = self.restore_helper(seen).await;
-        seen.inspection.restore_helper = helper.as_ref().map_or(Fact::Unknown, |helper| {
-            let parts = |it: Member| Some(Box::new((it.id, it.pod?, it.claim)));
-            Fact::Known(helper.clone().and_then(parts))
-        });
-        let helper = helper.unwrap_or_default();
-        seen.inspection.restore_quota = self.quota_against_helper(seen, helper.is_some()).await;
-        let pending = seen
-            .members
-            .values()
-            .chain(&helper)
-            .filter(|it| it.scheduler_message(seen).is_some());
-        let pending: Vec<ServerId> = pending.map(|it| it.id).collect();
-        if pending.is_empty() {
-            return;
-        }
-        let (claims, nodes) =
-            futures::join!(self.list_all::<PersistentVolumeClaim>(), self.all_nodes());
-        let Ok(claims) = claims else { return };
-        let volumes = Api::<PersistentVolume>::all(self.client.clone());
-        let mut all = BTreeMap::new();
-        for id in pending {
-            let claim = claims.iter().find(|it| it.name_any() == seen.disk_name(id));
-            let volume = match claim.and_then(|it| it.spec.as_ref()?.volume_name.as_ref()) {
-                Some(name) => volumes.get(name).await.ok(),
-                None => Some(PersistentVolume::default()),
-            };
-            let nodes = nodes.as_ref().ok().zip(volume).map(|(nodes, volume)| {
-                let near = nodes.iter().filter(|it| scheduling::can_mount(&volume, it));
-                near.map(state).collect()
-            });
-            let selected = claim.and_then(|it| it.annotations().get(SELECTED_NODE).cloned());
-            all.insert(id, NodeCandidates { selected, nodes });
-        }
-        seen.inspection.node_candidates = Fact::Known(all);
+pub(crate) async fn add_node_candidates(cluster: &Cluster, seen: &mut Observed) {
+    let helper = restore_helper(cluster, seen).await;
+    seen.inspection.restore_helper = helper.as_ref().map_or(Fact::Unknown, |helper| {
+        let parts = |it: Member| Some(Box::new((it.id, it.pod?, it.claim)));
+        Fact::Known(helper.clone().and_then(parts))
+    });
+    let helper = helper.unwrap_or_default();
+    seen.inspection.restore_quota = quota_against_helper(cluster, seen, helper.is_some()).await;
+    let pending = seen
+        .members
+        .values()
+        .chain(&helper)
+        .filter(|it| it.scheduler_message(seen).is_some());
+    let pending: Vec<ServerId> = pending.map(|it| it.id).collect();
+    if pending.is_empty() {
+        return;
     }
-
-    /// Returns a quota that has no room for the next helper pod, although the servers have stopped.
-    async fn quota_against_helper(
-        &self,
-        seen: &Observed,
-        has_helper: bool,
-    ) -> Fact<Option<String>> {
-        let is_waiting = seen.change.as_ref().is_some_and(|it| {
-            it.aim.verb.reseeds_data() && it.seeded.is_none() && seen.members.is_empty()
-        });
-        let ensemble = seen.ensemble().filter(|_| is_waiting);
-        let Some(pod) = ensemble.and_then(|it| swap_pod(it, "")) else {
-            return Fact::Known(None);
+    let (claims, nodes) = futures::join!(
+        cluster.list_all::<PersistentVolumeClaim>(),
+        all_nodes(cluster)
+    );
+    let Ok(claims) = claims else { return };
+    let volumes = Api::<PersistentVolume>::all(cluster.client.clone());
+    let mut all = BTreeMap::new();
+    for id in pending {
+        let claim = claims.iter().find(|it| it.name_any() == seen.disk_name(id));
+        let volume = match claim.and_then(|it| it.spec.as_ref()?.volume_name.as_ref()) {
+            Some(name) => volumes.get(name).await.ok(),
+            None => Some(PersistentVolume::default()),
         };
-        let new = quota_room::pod_usage(&pod);
-        let old = [if has_helper {
-            new.clone()
-        } else {
-            quota_room::Usage::new()
-        }];
-        self.list_all().await.map_or(Fact::Unknown, |quotas| {
-            let mut limits = quota_room::limits(quotas).into_iter();
-            let full = limits.find(|it| it.shortfall(&old, &new).is_some());
-            Fact::Known(full.map(|it| it.quota))
-        })
+        let nodes = nodes.as_ref().ok().zip(volume).map(|(nodes, volume)| {
+            let near = nodes.iter().filter(|it| scheduling::can_mount(&volume, it));
+            near.map(state).collect()
+        });
+        let selected = claim.and_then(|it| it.annotations().get(SELECTED_NODE).cloned());
+        all.insert(id, NodeCandidates { selected, nodes });
     }
+    seen.inspection.node_candidates = Fact::Known(all);
+}
 
-    async fn restore_helper(&self, seen: &Observed) -> Result<Option<Member>, Fault> {
-        if !seen
-            .change
-            .as_ref()
-            .is_some_and(|it| it.aim.verb.reseeds_data())
-        {
-            return Ok(None);
-        }
-        let named =
-            ListParams::default().fields(&format!("metadata.name={}", seen.name.restore_pod()));
-        Ok(match self.api::<Pod>().list(&named).await?.items.pop() {
-            Some(pod) => self.as_member(seen, pod).await,
-            None => None,
-        })
-    }
+/// Returns a quota that has no room for the next helper pod, although the servers have stopped.
+async fn quota_against_helper(
+    cluster: &Cluster,
+    seen: &Observed,
+    has_helper: bool,
+) -> Fact<Option<String>> {
+    let is_waiting = seen.change.as_ref().is_some_and(|it| {
+        it.aim.verb.reseeds_data() && it.seeded.is_none() && seen.members.is_empty()
+    });
+    let ensemble = seen.ensemble().filter(|_| is_waiting);
+    let Some(pod) = ensemble.and_then(|it| swap_pod(it, "")) else {
+        return Fact::Known(None);
+    };
+    let new = quota_room::pod_usage(&pod);
+    let old = [if has_helper {
+        new.clone()
+    } else {
+        quota_room::Usage::new()
+    }];
+    cluster.list_all().await.map_or(Fact::Unknown, |quotas| {
+        let mut limits = quota_room::limits(quotas).into_iter();
+        let full = limits.find(|it| it.shortfall(&old, &new).is_some());
+        Fact::Known(full.map(|it| it.quota))
+    })
+}
 
-    /// Describes a helper pod as the server whose disk it mounts.
-    async fn as_member(&self, seen: &Observed, pod: Pod) -> Option<Member> {
-        let disk = pod.spec.as_ref()?.volumes.as_ref()?.first()?;
-        let name = &disk.persistent_volume_claim.as_ref()?.claim_name;
-        let mut helper = Member::new(seen.name.server_of("PersistentVolumeClaim", name)?);
-        let pod = helper.pod.insert(object_facts::pod(&pod));
-        helper.claim = self
-            .unlisted_claim(&seen.namespace, name.clone(), pod)
-            .await;
-        self.explain_pod(&seen.namespace, &mut helper, seen.now)
-            .await;
-        Some(helper)
+async fn restore_helper(cluster: &Cluster, seen: &Observed) -> Result<Option<Member>, Fault> {
+    if !seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.verb.reseeds_data())
+    {
+        return Ok(None);
     }
+    let named = ListParams::default().fields(&format!("metadata.name={}", seen.name.restore_pod()));
+    Ok(match cluster.api::<Pod>().list(&named).await?.items.pop() {
+        Some(pod) => as_member(cluster, seen, pod).await,
+        None => None,
+    })
+}
+
+/// Describes a helper pod as the server whose disk it mounts.
+async fn as_member(cluster: &Cluster, seen: &Observed, pod: Pod) -> Option<Member> {
+    let disk = pod.spec.as_ref()?.volumes.as_ref()?.first()?;
+    let name = &disk.persistent_volume_claim.as_ref()?.claim_name;
+    let mut helper = Member::new(seen.name.server_of("PersistentVolumeClaim", name)?);
+    let pod = helper.pod.insert(object_facts::pod(&pod));
+    helper.claim = unlisted_claim(cluster, &seen.namespace, name.clone(), pod).await;
+    explain_pod(cluster, &seen.namespace, &mut helper, seen.now).await;
+    Some(helper)
 }
 
 fn state(node: &Node) -> NodeState {

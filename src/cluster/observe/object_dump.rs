@@ -32,50 +32,44 @@ pub(crate) struct Documents {
     pub(crate) list: Result<Value, Fault>,
 }
 
-impl Cluster {
-    /// Returns one list for each kind of an ensemble's objects, followed by their events.
-    pub(crate) async fn documents(&self, seen: &Observed) -> Vec<Documents> {
-        let its =
-            |metadata: &ObjectMeta, object: &Value| belongs_to_ensemble(seen, metadata, object);
-        let mut all = vec![
-            self.list_documents::<Pod>("pods", its).await,
-            self.list_documents::<StatefulSet>("statefulsets.apps", its)
-                .await,
-            self.list_documents::<Service>("services", its).await,
-            self.list_documents::<ConfigMap>("configmaps", its).await,
-            self.list_documents::<PersistentVolumeClaim>("persistentvolumeclaims", its)
-                .await,
-            self.list_documents::<PodDisruptionBudget>("poddisruptionbudgets.policy", its)
-                .await,
-        ];
-        let lists = all.iter().filter_map(|it| it.list.as_ref().ok());
-        let names: BTreeSet<String> = lists.flat_map(names).collect();
-        let about = |_: &ObjectMeta, event: &Value| {
-            let name = event["involvedObject"]["name"].as_str();
-            name.is_some_and(|name| names.contains(name))
-        };
-        all.push(self.list_documents::<Event>("events", about).await);
-        all
-    }
+/// Returns one list for each kind of an ensemble's objects, followed by their events.
+pub(crate) async fn documents(cluster: &Cluster, seen: &Observed) -> Vec<Documents> {
+    let its = |metadata: &ObjectMeta, object: &Value| belongs_to_ensemble(seen, metadata, object);
+    let mut all = vec![
+        list_documents::<Pod>(cluster, "pods", its).await,
+        list_documents::<StatefulSet>(cluster, "statefulsets.apps", its).await,
+        list_documents::<Service>(cluster, "services", its).await,
+        list_documents::<ConfigMap>(cluster, "configmaps", its).await,
+        list_documents::<PersistentVolumeClaim>(cluster, "persistentvolumeclaims", its).await,
+        list_documents::<PodDisruptionBudget>(cluster, "poddisruptionbudgets.policy", its).await,
+    ];
+    let lists = all.iter().filter_map(|it| it.list.as_ref().ok());
+    let names: BTreeSet<String> = lists.flat_map(names).collect();
+    let about = |_: &ObjectMeta, event: &Value| {
+        let name = event["involvedObject"]["name"].as_str();
+        name.is_some_and(|name| names.contains(name))
+    };
+    all.push(list_documents::<Event>(cluster, "events", about).await);
+    all
+}
 
-    async fn list_documents<K: Object>(
-        &self,
-        resource: &'static str,
-        is_wanted: impl Fn(&ObjectMeta, &Value) -> bool,
-    ) -> Documents {
-        let found = list::<K>(&self.api(), &ListParams::default()).await;
-        let document = |object: K| {
-            let document = serde_json::to_value(&object).ok()?;
-            is_wanted(object.meta(), &document).then_some(document)
-        };
-        let documents = |found: Vec<K>| {
-            let items: Vec<Value> = found.into_iter().filter_map(document).collect();
-            json!({"apiVersion": "v1", "kind": "List", "items": items})
-        };
-        Documents {
-            resource,
-            list: found.map(documents),
-        }
+async fn list_documents<K: Object>(
+    cluster: &Cluster,
+    resource: &'static str,
+    is_wanted: impl Fn(&ObjectMeta, &Value) -> bool,
+) -> Documents {
+    let found = list::<K>(&cluster.api(), &ListParams::default()).await;
+    let document = |object: K| {
+        let document = serde_json::to_value(&object).ok()?;
+        is_wanted(object.meta(), &document).then_some(document)
+    };
+    let documents = |found: Vec<K>| {
+        let items: Vec<Value> = found.into_iter().filter_map(document).collect();
+        json!({"apiVersion": "v1", "kind": "List", "items": items})
+    };
+    Documents {
+        resource,
+        list: found.map(documents),
     }
 }
 

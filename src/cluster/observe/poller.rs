@@ -12,7 +12,12 @@ use tokio::time::Instant;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe;
+use crate::cluster::observe::assemble_ensembles;
+use crate::cluster::observe::list_and_probe;
 use crate::cluster::observe::poller::probe_cache::ProbeCache;
+use crate::cluster::observe::probe_pods;
+use crate::cluster::observe::scope_of;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -105,12 +110,10 @@ impl<'a> Poller<'a> {
 
     async fn observe_fully(&self) -> Result<Option<Observed>, Fault> {
         let listed = Instant::now();
-        let scope = self.cluster.scope_of(self.name);
-        let pods = self.cluster.pods(&scope).await?;
-        let (lists, probes) = self
-            .cluster
-            .list_and_probe(&scope, pods, self.probe_options)
-            .await?;
+        let scope = scope_of(self.cluster, self.name);
+        let pods = observe::pods(self.cluster, &scope).await?;
+        let (lists, probes) =
+            list_and_probe(self.cluster, &scope, pods, self.probe_options).await?;
         let mut answers = ProbeCache::default();
         record_probes(&mut answers, &lists.pods, &probes, listed);
         self.cache.replace(Some(Cache {
@@ -123,7 +126,7 @@ impl<'a> Poller<'a> {
             Some(seen) if !seen.lacks_objects() => Ok(Some(seen)),
             _ => {
                 self.cache.replace(None);
-                self.cluster.observe(self.name, self.probe_options).await
+                observe::observe(self.cluster, self.name, self.probe_options).await
             }
         }
     }
@@ -140,7 +143,8 @@ impl<'a> Poller<'a> {
         };
         if !is_quiet || MAX_POD_LIST_AGE <= last.pods_listed.elapsed() {
             last.pods_listed = Instant::now();
-            last.lists.pods = self.cluster.pods(&self.cluster.scope_of(self.name)).await?;
+            last.lists.pods =
+                observe::pods(self.cluster, &scope_of(self.cluster, self.name)).await?;
         }
         if !self
             .refresh_probes(&last.lists.pods, &mut last.answers)
@@ -175,7 +179,7 @@ impl<'a> Poller<'a> {
 
     async fn probe_pods(&self, pods: &[Summary<Pod>], answers: &mut ProbeCache) {
         let began = Instant::now();
-        let probes = self.cluster.probe_all(pods, self.probe_options).await;
+        let probes = probe_pods(self.cluster, pods, self.probe_options).await;
         record_probes(answers, pods, &probes, began);
     }
 
@@ -186,10 +190,7 @@ impl<'a> Poller<'a> {
     ) -> Option<Observed> {
         let wanted = |_: &str, found: &str| found == self.name.as_str();
         let asking = self.probe_options;
-        let found = self
-            .cluster
-            .assemble_ensembles(lists, probes, asking, wanted)
-            .await;
+        let found = assemble_ensembles(self.cluster, lists, probes, asking, wanted).await;
         found.into_iter().next_back()
     }
 }

@@ -1,8 +1,8 @@
 //! Finds the existing objects with names that an ensemble would use, and determines who owns them.
 
-mod cpu_constraints;
+pub(crate) mod cpu_constraints;
 pub(crate) mod network_policies;
-mod openshift;
+pub(crate) mod openshift;
 
 use std::collections::BTreeMap;
 
@@ -15,12 +15,10 @@ use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::Resource;
 use kube::ResourceExt as _;
-use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -65,111 +63,108 @@ pub(crate) struct Preflight {
     pub(crate) restored: IdentityRecords,
 }
 
-impl Cluster {
-    /// Checks every name that the ensemble would use, its retained disks, and unrelated Services.
-    /// `desired` derives the ensemble from the stored desired state.
-    ///
-    /// # Errors
-    /// Any fault, including a missing permission: nothing may be created unchecked.
-    pub(crate) async fn preflight(
-        &self,
-        name: &EnsembleName,
-        desired: &dyn Fn(&Intent) -> Ensemble,
-    ) -> Result<Preflight, Fault> {
-        let intent: Option<ConfigMap> = self.get(&name.intent()).await?;
-        let ours = intent
-            .as_ref()
-            .filter(|map| object_facts::is_ours(&map.metadata, name));
-        let known = ours.map_or(Intent::Absent, |map| store::intent(Some(map)));
-        let claims: Vec<PersistentVolumeClaim> = self.list_all().await?;
-        let claims: Vec<&PersistentVolumeClaim> = claims
-            .iter()
-            .filter(|claim| server_of_disk(claim, name).is_some())
-            .collect();
-        let ensemble = match retained_intent(&claims).filter(|_| ours.is_none()) {
-            Some(kept) => desired(&Intent::Known(Box::new(kept))),
-            None => desired(&known),
-        };
-        let objects = Objects {
-            intent: config_maps::intent(&ensemble, None),
-            ..manifest::build(
-                &ensemble.with_further_servers(|id| may_still_vote(id, ours, &claims)),
-            )
-        };
-        let policy = async {
-            match &objects.network_policy {
-                Some(policy) => self.get::<NetworkPolicy>(&policy.name_any()).await,
-                None => Ok(None),
-            }
-        };
-        let (seal, secret, config, addresses, budget, policy, all_services, sets) = futures::try_join!(
-            Box::pin(async { self.get::<ConfigMap>(&name.seal()).await }),
-            Box::pin(async { self.get::<Secret>(&name.identity()).await }),
-            Box::pin(async { self.get::<ConfigMap>(&objects.config.name_any()).await }),
-            Box::pin(async { self.get::<ConfigMap>(&name.addresses()).await }),
-            Box::pin(async {
-                self.get::<PodDisruptionBudget>(&objects.budget.name_any())
-                    .await
-            }),
-            Box::pin(policy),
-            Box::pin(self.list_all::<Service>()),
-            Box::pin(self.list_all::<StatefulSet>()),
-        )?;
-        let anothers = addresses.filter(|map| belongs_to_other_ensemble(map, name));
-        let mut finder = OwnershipCheck {
-            name,
-            strangers: Vec::new(),
-            versions: BTreeMap::new(),
-            terminating: Vec::new(),
-        };
-        finder.record_all([&intent, &seal, &config, &anothers].into_iter().flatten());
-        finder.record_all(secret.iter());
-        finder.record_all(objects.wanted_budget().and(budget.as_ref()).into_iter());
-        finder.record_all(policy.iter());
-        finder.record_all(with_desired_names(&all_services, &objects.services));
-        finder.record_all(with_desired_names(&sets, &objects.stateful_sets));
-        // A StatefulSet with exactly this name may be a third-party ensemble, which the new one
-        // must not shadow.
-        let another = |set: &StatefulSet| ours.is_none() && set.name_any() == name.as_str();
-        finder.record_all(sets.iter().filter(|it| another(it)));
-        finder.record_all(claims.iter().copied());
-        finder.ignore_claims_in_use(&claims, &sets);
+/// Checks every name that the ensemble would use, its retained disks, and unrelated Services.
+/// `desired` derives the ensemble from the stored desired state.
+///
+/// # Errors
+/// Any fault, including a missing permission: nothing may be created unchecked.
+pub(crate) async fn preflight(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    desired: &dyn Fn(&Intent) -> Ensemble,
+) -> Result<Preflight, Fault> {
+    let intent: Option<ConfigMap> = cluster.get(&name.intent()).await?;
+    let ours = intent
+        .as_ref()
+        .filter(|map| object_facts::is_ours(&map.metadata, name));
+    let known = ours.map_or(Intent::Absent, |map| store::intent(Some(map)));
+    let claims: Vec<PersistentVolumeClaim> = cluster.list_all().await?;
+    let claims: Vec<&PersistentVolumeClaim> = claims
+        .iter()
+        .filter(|claim| server_of_disk(claim, name).is_some())
+        .collect();
+    let ensemble = match retained_intent(&claims).filter(|_| ours.is_none()) {
+        Some(kept) => desired(&Intent::Known(Box::new(kept))),
+        None => desired(&known),
+    };
+    let objects = Objects {
+        intent: config_maps::intent(&ensemble, None),
+        ..manifest::build(&ensemble.with_further_servers(|id| may_still_vote(id, ours, &claims)))
+    };
+    let policy = async {
+        match &objects.network_policy {
+            Some(policy) => cluster.get::<NetworkPolicy>(&policy.name_any()).await,
+            None => Ok(None),
+        }
+    };
+    let (seal, secret, config, addresses, budget, policy, all_services, sets) = futures::try_join!(
+        Box::pin(async { cluster.get::<ConfigMap>(&name.seal()).await }),
+        Box::pin(async { cluster.get::<Secret>(&name.identity()).await }),
+        Box::pin(async { cluster.get::<ConfigMap>(&objects.config.name_any()).await }),
+        Box::pin(async { cluster.get::<ConfigMap>(&name.addresses()).await }),
+        Box::pin(async {
+            cluster
+                .get::<PodDisruptionBudget>(&objects.budget.name_any())
+                .await
+        }),
+        Box::pin(policy),
+        Box::pin(cluster.list_all::<Service>()),
+        Box::pin(cluster.list_all::<StatefulSet>()),
+    )?;
+    let anothers = addresses.filter(|map| belongs_to_other_ensemble(map, name));
+    let mut finder = OwnershipCheck {
+        name,
+        strangers: Vec::new(),
+        versions: BTreeMap::new(),
+        terminating: Vec::new(),
+    };
+    finder.record_all([&intent, &seal, &config, &anothers].into_iter().flatten());
+    finder.record_all(secret.iter());
+    finder.record_all(objects.wanted_budget().and(budget.as_ref()).into_iter());
+    finder.record_all(policy.iter());
+    finder.record_all(with_desired_names(&all_services, &objects.services));
+    finder.record_all(with_desired_names(&sets, &objects.stateful_sets));
+    // A StatefulSet with exactly this name may be a third-party ensemble, which the new one
+    // must not shadow.
+    let another = |set: &StatefulSet| ours.is_none() && set.name_any() == name.as_str();
+    finder.record_all(sets.iter().filter(|it| another(it)));
+    finder.record_all(claims.iter().copied());
+    finder.ignore_claims_in_use(&claims, &sets);
 
-        // An existing ensemble must remain changeable beside a Helm release with the same name.
-        let others = if ours.is_some() { &[] } else { &sets[..] };
-        let existing = Existing {
-            intent: known,
-            change: ours.and_then(store::change),
-            sealed: seal.is_some(),
-            identity: secret.as_ref().map(known_identity),
-            claims: claims
-                .iter()
-                .filter_map(|claim| Some((server_of_disk(claim, name)?, retained_disk(claim))))
-                .collect(),
-            rivals: conflicting_services(&all_services, others, &objects, &finder),
-            strangers: finder.strangers,
-        };
-        let progress = ours.and_then(store::update_progress).unwrap_or_default();
-        let withheld = progress.pending.iter().map(|id| name.stateful_set(*id));
-        Ok(Preflight {
-            withheld: withheld
-                .filter(|it| sets.iter().any(|set| set.name_any() == *it))
-                .collect(),
-            is_deployed: objects.wanted_budget().and(budget).is_some()
-                || 0 < with_desired_names(&all_services, &objects.services).count()
-                || 0 < with_desired_names(&sets, &objects.stateful_sets).count(),
-            has_replaced_disk: claims
-                .iter()
-                .any(|it| is_replacement(it, stateful_set_of(it, &sets, name), secret.as_ref())),
-            sealed_identity: secret.filter(identity_secret::is_sealed).map(Box::new),
-            restored: restored_records(&claims),
-            ensemble,
-            objects,
-            existing,
-            versions: finder.versions,
-            terminating: finder.terminating,
-        })
-    }
+    // An existing ensemble must remain changeable beside a Helm release with the same name.
+    let others = if ours.is_some() { &[] } else { &sets[..] };
+    let existing = Existing {
+        intent: known,
+        change: ours.and_then(store::change),
+        sealed: seal.is_some(),
+        identity: secret.as_ref().map(known_identity),
+        claims: claims
+            .iter()
+            .filter_map(|claim| Some((server_of_disk(claim, name)?, retained_disk(claim))))
+            .collect(),
+        rivals: conflicting_services(&all_services, others, &objects, &finder),
+        strangers: finder.strangers,
+    };
+    let progress = ours.and_then(store::update_progress).unwrap_or_default();
+    let withheld = progress.pending.iter().map(|id| name.stateful_set(*id));
+    Ok(Preflight {
+        withheld: withheld
+            .filter(|it| sets.iter().any(|set| set.name_any() == *it))
+            .collect(),
+        is_deployed: objects.wanted_budget().and(budget).is_some()
+            || 0 < with_desired_names(&all_services, &objects.services).count()
+            || 0 < with_desired_names(&sets, &objects.stateful_sets).count(),
+        has_replaced_disk: claims
+            .iter()
+            .any(|it| is_replacement(it, stateful_set_of(it, &sets, name), secret.as_ref())),
+        sealed_identity: secret.filter(identity_secret::is_sealed).map(Box::new),
+        restored: restored_records(&claims),
+        ensemble,
+        objects,
+        existing,
+        versions: finder.versions,
+        terminating: finder.terminating,
+    })
 }
 
 /// Whether an unfinished scale may not have removed this voter yet, so that the quorum needs it.

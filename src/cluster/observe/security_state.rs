@@ -12,7 +12,9 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::client_secrets::client_secrets;
 use crate::cluster::observe::handshakes::EarlyHandshakes;
+use crate::cluster::observe::handshakes::examine_ports;
 use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -103,142 +105,151 @@ impl TlsSecrets {
     }
 }
 
-impl Cluster {
-    /// Gets the existing Secrets among `names`. Permission to list Secrets would expose unrelated ones.
-    pub(crate) async fn secrets(
-        &self,
-        namespace: &str,
-        names: impl IntoIterator<Item = String>,
-    ) -> Result<BTreeMap<String, Secret>, Fault> {
-        let api: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
-        let get =
-            async |name: String| Ok::<_, Fault>(api.get_opt(&name).await?.map(|it| (name, it)));
-        Ok(try_join_all(names.into_iter().map(get))
-            .await?
-            .into_iter()
-            .flatten()
-            .collect())
-    }
+/// Gets the existing Secrets among `names`. Permission to list Secrets would expose unrelated ones.
+pub(crate) async fn secrets(
+    cluster: &Cluster,
+    namespace: &str,
+    names: impl IntoIterator<Item = String>,
+) -> Result<BTreeMap<String, Secret>, Fault> {
+    let api: Api<Secret> = Api::namespaced(cluster.client.clone(), namespace);
+    let get = async |name: String| Ok::<_, Fault>(api.get_opt(&name).await?.map(|it| (name, it)));
+    Ok(try_join_all(names.into_iter().map(get))
+        .await?
+        .into_iter()
+        .flatten()
+        .collect())
+}
 
-    /// Returns the names of the Secrets that the identity records as the ensemble's.
-    pub(crate) async fn registered_secrets(
-        &self,
-        name: &EnsembleName,
-    ) -> Result<BTreeSet<String>, Fault> {
-        let identity: Option<Secret> = self.get(&name.identity()).await?;
-        Ok(identity
-            .as_ref()
-            .map(identity_secret::registered)
-            .unwrap_or_default())
-    }
+/// Returns the names of the Secrets that the identity records as the ensemble's.
+pub(crate) async fn registered_secrets(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<BTreeSet<String>, Fault> {
+    let identity: Option<Secret> = cluster.get(&name.identity()).await?;
+    Ok(identity
+        .as_ref()
+        .map(identity_secret::registered)
+        .unwrap_or_default())
+}
 
-    /// Returns the ensemble's users, including the plugin's own, each with its Secret if that exists.
-    pub(crate) async fn users(
-        &self,
-        ensemble: &Ensemble,
-    ) -> Result<BTreeMap<String, Option<Secret>>, Fault> {
-        let name = &ensemble.name;
-        let registered = self.registered_secrets(name).await?;
-        let registered = registered.iter().filter_map(|it| name.user_of_secret(it));
-        let users: BTreeSet<String> = registered
-            .chain(ensemble.security.sasl_users.keys().cloned())
-            .collect();
-        let mut secrets = self
-            .secrets(&self.namespace, users.iter().map(|it| name.user_secret(it)))
-            .await?;
-        Ok(users
-            .iter()
-            .map(|it| (it.clone(), secrets.remove(&name.user_secret(it))))
-            .collect())
-    }
+/// Returns the ensemble's users, including the plugin's own, each with its Secret if that exists.
+pub(crate) async fn users(
+    cluster: &Cluster,
+    ensemble: &Ensemble,
+) -> Result<BTreeMap<String, Option<Secret>>, Fault> {
+    let name = &ensemble.name;
+    let registered = registered_secrets(cluster, name).await?;
+    let registered = registered.iter().filter_map(|it| name.user_of_secret(it));
+    let users: BTreeSet<String> = registered
+        .chain(ensemble.security.sasl_users.keys().cloned())
+        .collect();
+    let mut secrets = secrets(
+        cluster,
+        &cluster.namespace,
+        users.iter().map(|it| name.user_secret(it)),
+    )
+    .await?;
+    Ok(users
+        .iter()
+        .map(|it| (it.clone(), secrets.remove(&name.user_secret(it))))
+        .collect())
+}
 
-    pub(crate) async fn tls_secrets(
-        &self,
-        namespace: &str,
-        ensemble: &Ensemble,
-    ) -> Result<TlsSecrets, Fault> {
-        let names = TrustDomain::secrets(ensemble.security.domains(), &ensemble.name)
-            .chain(ensemble.security.tls_secret.clone());
-        let services: Api<Service> = Api::namespaced(self.client.clone(), namespace);
-        // An observation selects the same Services, so a rotation adds every name that it misses.
-        let mut own = labels::common(&ensemble.name);
-        own.remove(labels::APPLICATION);
-        let own = ListParams::default().labels(&labels::query(&own));
-        let services = async {
-            if ensemble.security.tls.is_on() {
-                lists::list_summaries(&services, &own).await
-            } else {
-                Ok(Vec::new())
-            }
-        };
-        let (by_name, services) = futures::try_join!(self.secrets(namespace, names), services)?;
-        Ok(TlsSecrets::new(ensemble, namespace, by_name, &services))
-    }
-
-    /// Gets the plugin's own TLS Secrets one after the other. Each concurrent request would need its
-    /// own connection to the API server, whose handshake costs more than the request.
-    pub(super) async fn own_tls_secrets(
-        &self,
-        name: &EnsembleName,
-        domains: &[TrustDomain],
-    ) -> Result<BTreeMap<String, Secret>, Fault> {
-        let mut by_name = BTreeMap::new();
-        for secret in TrustDomain::secrets(domains, name) {
-            by_name.extend(self.secrets(&self.namespace, [secret]).await?);
+pub(crate) async fn tls_secrets(
+    cluster: &Cluster,
+    namespace: &str,
+    ensemble: &Ensemble,
+) -> Result<TlsSecrets, Fault> {
+    let names = TrustDomain::secrets(ensemble.security.domains(), &ensemble.name)
+        .chain(ensemble.security.tls_secret.clone());
+    let services: Api<Service> = Api::namespaced(cluster.client.clone(), namespace);
+    // An observation selects the same Services, so a rotation adds every name that it misses.
+    let mut own = labels::common(&ensemble.name);
+    own.remove(labels::APPLICATION);
+    let own = ListParams::default().labels(&labels::query(&own));
+    let services = async {
+        if ensemble.security.tls.is_on() {
+            lists::list_summaries(&services, &own).await
+        } else {
+            Ok(Vec::new())
         }
-        Ok(by_name)
-    }
+    };
+    let (by_name, services) = futures::try_join!(secrets(cluster, namespace, names), services)?;
+    Ok(TlsSecrets::new(ensemble, namespace, by_name, &services))
+}
 
-    /// Like `tls_secrets`, but requests only what was not prefetched.
-    async fn readable_tls_secrets(
-        &self,
-        namespace: &str,
-        ensemble: &Ensemble,
-        prefetched: Option<&PrefetchedTls>,
-    ) -> Option<TlsSecrets> {
-        let Some(PrefetchedTls {
-            secrets, services, ..
-        }) = prefetched.filter(|it| it.domains == ensemble.security.domains())
-        else {
-            return self.tls_secrets(namespace, ensemble).await.ok();
-        };
-        let (mut by_name, services) = (secrets.clone()?, services.as_ref()?);
-        let external = self.secrets(namespace, ensemble.security.tls_secret.clone());
-        by_name.extend(external.await.ok()?);
-        Some(TlsSecrets::new(ensemble, namespace, by_name, services))
+/// Gets the plugin's own TLS Secrets one after the other. Each concurrent request would need its
+/// own connection to the API server, whose handshake costs more than the request.
+pub(super) async fn own_tls_secrets(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    domains: &[TrustDomain],
+) -> Result<BTreeMap<String, Secret>, Fault> {
+    let mut by_name = BTreeMap::new();
+    for secret in TrustDomain::secrets(domains, name) {
+        by_name.extend(secrets(cluster, &cluster.namespace, [secret]).await?);
     }
+    Ok(by_name)
+}
 
-    /// Returns `None` for an ensemble without TLS and SASL. A server logs each handshake at its
-    /// election port, so unless `is_thorough` is set, there is none there while the Secrets are
-    /// readable.
-    pub(crate) async fn security_state(
-        &self,
-        seen: &Observed,
-        is_thorough: bool,
-        prefetched: Option<&PrefetchedTls>,
-    ) -> Option<Box<SecurityState>> {
-        let ensemble = seen.ensemble().filter(|it| it.security.needs_secrets())?;
-        let has_tls = ensemble.security.stage().is_on();
-        let secrets = || self.readable_tls_secrets(&seen.namespace, ensemble, prefetched);
-        let secrets = OptionFuture::from(has_tls.then(secrets)).await;
-        let certificates = secrets.flatten().map(|it| it.certificates(ensemble));
-        let early = prefetched.map(|it| &it.handshakes);
-        let registered = seen.inspection.registered_secrets.as_ref();
-        let clients = || Box::pin(self.client_secrets(&seen.namespace, &seen.name, registered));
-        // Only a certificate that is renewed can be outdated on a server whose Secret looks right.
-        let has_clients = ensemble.security.tls.is_on();
-        let all_ports = is_thorough || has_clients && certificates.is_none();
-        let ((handshakes, resetting), clients) = futures::join!(
-            Box::pin(self.examine_ports(seen, all_ports, early)),
-            OptionFuture::from((has_clients && certificates.is_some()).then(clients))
-        );
-        Some(Box::new(SecurityState {
-            handshakes,
-            resetting,
-            is_thorough,
-            clients: clients.unwrap_or_default().0,
-            clock_offset: self.warnings.clock_offset(),
-            certificates: certificates.map_or(Fact::Unknown, Fact::Known),
-        }))
-    }
+/// Like `tls_secrets`, but requests only what was not prefetched.
+async fn readable_tls_secrets(
+    cluster: &Cluster,
+    namespace: &str,
+    ensemble: &Ensemble,
+    prefetched: Option<&PrefetchedTls>,
+) -> Option<TlsSecrets> {
+    let Some(PrefetchedTls {
+        secrets: own,
+        services,
+        ..
+    }) = prefetched.filter(|it| it.domains == ensemble.security.domains())
+    else {
+        return tls_secrets(cluster, namespace, ensemble).await.ok();
+    };
+    let (mut by_name, services) = (own.clone()?, services.as_ref()?);
+    let external = secrets(cluster, namespace, ensemble.security.tls_secret.clone());
+    by_name.extend(external.await.ok()?);
+    Some(TlsSecrets::new(ensemble, namespace, by_name, services))
+}
+
+/// Returns `None` for an ensemble without TLS and SASL. A server logs each handshake at its
+/// election port, so unless `is_thorough` is set, there is none there while the Secrets are
+/// readable.
+pub(crate) async fn security_state(
+    cluster: &Cluster,
+    seen: &Observed,
+    is_thorough: bool,
+    prefetched: Option<&PrefetchedTls>,
+) -> Option<Box<SecurityState>> {
+    let ensemble = seen.ensemble().filter(|it| it.security.needs_secrets())?;
+    let has_tls = ensemble.security.stage().is_on();
+    let secrets = || readable_tls_secrets(cluster, &seen.namespace, ensemble, prefetched);
+    let secrets = OptionFuture::from(has_tls.then(secrets)).await;
+    let certificates = secrets.flatten().map(|it| it.certificates(ensemble));
+    let early = prefetched.map(|it| &it.handshakes);
+    let registered = seen.inspection.registered_secrets.as_ref();
+    let clients = || {
+        Box::pin(client_secrets(
+            cluster,
+            &seen.namespace,
+            &seen.name,
+            registered,
+        ))
+    };
+    // Only a certificate that is renewed can be outdated on a server whose Secret looks right.
+    let has_clients = ensemble.security.tls.is_on();
+    let all_ports = is_thorough || has_clients && certificates.is_none();
+    let ((handshakes, resetting), clients) = futures::join!(
+        Box::pin(examine_ports(cluster, seen, all_ports, early)),
+        OptionFuture::from((has_clients && certificates.is_some()).then(clients))
+    );
+    Some(Box::new(SecurityState {
+        handshakes,
+        resetting,
+        is_thorough,
+        clients: clients.unwrap_or_default().0,
+        clock_offset: cluster.warnings.clock_offset(),
+        certificates: certificates.map_or(Fact::Unknown, Fact::Known),
+    }))
 }

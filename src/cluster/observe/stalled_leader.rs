@@ -20,28 +20,28 @@ use crate::zookeeper::error::SessionError;
 /// The maximum number of leaders tested concurrently.
 const CONCURRENCY: usize = 16;
 
-impl Cluster {
-    /// Records for each ensemble whether its leader is stalled.
-    pub(crate) async fn add_stalled(&self, all: &mut [Observed]) {
-        let each = stream::iter(all).for_each_concurrent(CONCURRENCY, |seen| async {
-            seen.inspection.stalled = Fact::Known(Box::pin(self.is_stalled(seen)).await);
-        });
-        each.await;
-    }
+/// Records for each ensemble whether its leader is stalled.
+pub(crate) async fn add_stalled(cluster: &Cluster, all: &mut [Observed]) {
+    let each = stream::iter(all).for_each_concurrent(CONCURRENCY, |seen| async {
+        seen.inspection.stalled = Fact::Known(Box::pin(is_stalled(cluster, seen)).await);
+    });
+    each.await;
+}
 
-    /// Whether requests are queued at a leader that commits none. The test opens a session, which
-    /// is a write, so it runs only if a stall is suspected.
-    async fn is_stalled(&self, seen: &Observed) -> bool {
-        let leader = seen.leader().filter(|_| may_be_stalled(seen));
-        let Some((pod, before)) = leader.and_then(|(it, said)| Some((it.pod.as_ref()?, said)))
-        else {
-            return false;
-        };
-        let (dial, usual) = (self.dial(&seen.namespace), ProbeOptions::default().deadline);
-        let leader = Access::new(&*dial, pod, self.patience.of(usual).max(usual));
-        session_times_out(leader).await
-            && made_no_progress(before, &probe_at(leader, Depth::Sparing).await)
-    }
+/// Whether requests are queued at a leader that commits none. The test opens a session, which
+/// is a write, so it runs only if a stall is suspected.
+async fn is_stalled(cluster: &Cluster, seen: &Observed) -> bool {
+    let leader = seen.leader().filter(|_| may_be_stalled(seen));
+    let Some((pod, before)) = leader.and_then(|(it, said)| Some((it.pod.as_ref()?, said))) else {
+        return false;
+    };
+    let (dial, usual) = (
+        cluster.dial(&seen.namespace),
+        ProbeOptions::default().deadline,
+    );
+    let leader = Access::new(&*dial, pod, cluster.patience.of(usual).max(usual));
+    session_times_out(leader).await
+        && made_no_progress(before, &probe_at(leader, Depth::Sparing).await)
 }
 
 /// Whether requests are outstanding although a quorum responds and none of its voters is still

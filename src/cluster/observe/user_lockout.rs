@@ -8,6 +8,7 @@ use crate::cluster::Cluster;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::with_required_login;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::security_settings::PLUGIN_USER;
 use crate::ensemble::observed::user_logins::AppliedPassword;
@@ -27,69 +28,71 @@ use crate::zookeeper::walk::Walk;
 /// The time for which a report may read ACLs.
 const SEARCH_TIME: Duration = Duration::from_secs(2);
 
-impl Cluster {
-    /// Reads ACLs only if the password differs from the recorded one. That alone proves no harm: the
-    /// user may have no digest entries, or a restore may have updated them.
-    /// Without a record, it reads them only with `examines_unrecorded`, and reports only what it finds.
-    pub(super) async fn lockout(
-        &self,
-        seen: &Observed,
-        identity: &Secret,
-        user: &str,
-        secret: &Secret,
-        examines_unrecorded: bool,
-    ) -> Option<Lockout> {
-        let new = user_records::current_id(user, secret)?;
-        match user_records::applied_password(identity, user, Some(secret)) {
-            AppliedPassword::Other => {
-                let applied = user_records::applied_ids(identity, user).into_iter();
-                let edits: Vec<_> = applied.map(|old| AclEdit::Add { old, new: &new }).collect();
-                let locks_out = |acl: &[Acl]| edits.iter().any(|it| it.apply(acl).is_some());
-                self.find_lockout(seen, identity, &locks_out).await
-            }
-            AppliedPassword::Unrecorded
-                if examines_unrecorded && user != PLUGIN_USER && seen.change.is_none() =>
-            {
-                let known = user_records::digest_ids(user, secret);
-                let locks_out = |acl: &[Acl]| !ids_ahead_of(acl, user, &new, &known).is_empty();
-                let found = self.find_lockout(seen, identity, &locks_out).await;
-                found.filter(|it| *it != Lockout::Possible)
-            }
-            _ => None,
+/// Reads ACLs only if the password differs from the recorded one. That alone proves no harm: the
+/// user may have no digest entries, or a restore may have updated them.
+/// Without a record, it reads them only with `examines_unrecorded`, and reports only what it finds.
+pub(super) async fn lockout(
+    cluster: &Cluster,
+    seen: &Observed,
+    identity: &Secret,
+    user: &str,
+    secret: &Secret,
+    examines_unrecorded: bool,
+) -> Option<Lockout> {
+    let new = user_records::current_id(user, secret)?;
+    match user_records::applied_password(identity, user, Some(secret)) {
+        AppliedPassword::Other => {
+            let applied = user_records::applied_ids(identity, user).into_iter();
+            let edits: Vec<_> = applied.map(|old| AclEdit::Add { old, new: &new }).collect();
+            let locks_out = |acl: &[Acl]| edits.iter().any(|it| it.apply(acl).is_some());
+            find_lockout(cluster, seen, identity, &locks_out).await
         }
-    }
-
-    async fn find_lockout(
-        &self,
-        seen: &Observed,
-        identity: &Secret,
-        locks_out: &impl Fn(&[Acl]) -> bool,
-    ) -> Option<Lockout> {
-        let Some(mut session) = self.session_with(seen, identity).await else {
-            return Some(Lockout::Possible);
-        };
-        match tokio::time::timeout(SEARCH_TIME, search(&mut session, locks_out)).await {
-            Ok(Ok(found)) => {
-                drop(session.close().await);
-                found
-            }
-            _ => Some(Lockout::Possible),
+        AppliedPassword::Unrecorded
+            if examines_unrecorded && user != PLUGIN_USER && seen.change.is_none() =>
+        {
+            let known = user_records::digest_ids(user, secret);
+            let locks_out = |acl: &[Acl]| !ids_ahead_of(acl, user, &new, &known).is_empty();
+            let found = find_lockout(cluster, seen, identity, &locks_out).await;
+            found.filter(|it| *it != Lockout::Possible)
         }
+        _ => None,
     }
+}
 
-    async fn session_with(&self, seen: &Observed, identity: &Secret) -> Option<ServerSession> {
-        let pod = seen.serving().find_map(|(it, _)| it.pod.as_ref())?;
-        let passwords =
-            [PASSWORD, PREVIOUS_PASSWORD].map(|key| credential_secrets::text(identity, key));
-        let login = Login {
-            superuser: passwords.into_iter().flatten().map(Into::into).collect(),
-            ..Login::default()
-        };
-        let login = self.with_required_login(login, &seen.namespace, &pod.security);
-        let (login, dial) = (login.await.ok()?, self.dial(&seen.namespace));
-        let server = Access::new(&*dial, pod, self.deadline()).with_login(&login);
-        server.session().await.ok()
+async fn find_lockout(
+    cluster: &Cluster,
+    seen: &Observed,
+    identity: &Secret,
+    locks_out: &impl Fn(&[Acl]) -> bool,
+) -> Option<Lockout> {
+    let Some(mut session) = session_with(cluster, seen, identity).await else {
+        return Some(Lockout::Possible);
+    };
+    match tokio::time::timeout(SEARCH_TIME, search(&mut session, locks_out)).await {
+        Ok(Ok(found)) => {
+            drop(session.close().await);
+            found
+        }
+        _ => Some(Lockout::Possible),
     }
+}
+
+async fn session_with(
+    cluster: &Cluster,
+    seen: &Observed,
+    identity: &Secret,
+) -> Option<ServerSession> {
+    let pod = seen.serving().find_map(|(it, _)| it.pod.as_ref())?;
+    let passwords =
+        [PASSWORD, PREVIOUS_PASSWORD].map(|key| credential_secrets::text(identity, key));
+    let login = Login {
+        superuser: passwords.into_iter().flatten().map(Into::into).collect(),
+        ..Login::default()
+    };
+    let login = with_required_login(cluster, login, &seen.namespace, &pod.security);
+    let (login, dial) = (login.await.ok()?, cluster.dial(&seen.namespace));
+    let server = Access::new(&*dial, pod, cluster.deadline()).with_login(&login);
+    server.session().await.ok()
 }
 
 /// Finds the first ACL that locks the user out.

@@ -9,6 +9,8 @@ use futures::stream;
 use k8s_openapi::api::core::v1::Secret;
 
 use crate::cluster::Cluster;
+use crate::cluster::observe::security_state;
+use crate::cluster::observe::user_lockout;
 use crate::cluster::server::access::Access;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -52,93 +54,94 @@ pub(crate) enum Logins {
     All,
 }
 
-impl Cluster {
-    /// Adds the users that the intent or the observed identity lists.
-    pub(crate) async fn add_users(&self, seen: &mut Observed, logins: Logins) {
-        let Some(ensemble) = seen.ensemble() else {
-            return;
-        };
-        let registered = seen.inspection.registered_secrets.as_ref();
-        let registered = registered.into_iter().flat_map(|it| &it.names);
-        let mut names: BTreeSet<String> = registered
-            .filter_map(|it| seen.name.user_of_secret(it))
-            .collect();
-        names.extend(ensemble.security.sasl_users.keys().cloned());
-        let needed = names
-            .iter()
-            .any(|it| it != PLUGIN_USER)
-            .then(|| seen.name.identity());
-        let identity = self.secrets(&seen.namespace, needed).await;
-        let identity = identity.ok().and_then(|it| it.into_values().next());
-        let each = stream::iter(names)
-            .map(|user| self.observe_user(seen, ensemble, identity.as_ref(), user, logins));
-        let users = each.buffered(CONCURRENCY).collect().await;
-        seen.inspection.users = Fact::Known(users);
-    }
+/// Adds the users that the intent or the observed identity lists.
+pub(crate) async fn add_users(cluster: &Cluster, seen: &mut Observed, logins: Logins) {
+    let Some(ensemble) = seen.ensemble() else {
+        return;
+    };
+    let registered = seen.inspection.registered_secrets.as_ref();
+    let registered = registered.into_iter().flat_map(|it| &it.names);
+    let mut names: BTreeSet<String> = registered
+        .filter_map(|it| seen.name.user_of_secret(it))
+        .collect();
+    names.extend(ensemble.security.sasl_users.keys().cloned());
+    let needed = names
+        .iter()
+        .any(|it| it != PLUGIN_USER)
+        .then(|| seen.name.identity());
+    let identity = security_state::secrets(cluster, &seen.namespace, needed).await;
+    let identity = identity.ok().and_then(|it| it.into_values().next());
+    let each = stream::iter(names)
+        .map(|user| observe_user(cluster, seen, ensemble, identity.as_ref(), user, logins));
+    let users = each.buffered(CONCURRENCY).collect().await;
+    seen.inspection.users = Fact::Known(users);
+}
 
-    async fn observe_user(
-        &self,
-        seen: &Observed,
-        ensemble: &Ensemble,
-        identity: Option<&Secret>,
-        user: String,
-        logins: Logins,
-    ) -> (String, UserLogin) {
-        let found = self
-            .secrets(&seen.namespace, [seen.name.user_secret(&user)])
-            .await;
-        let found = found.map(|it| it.into_values().next());
-        let results = match &found {
-            Ok(Some(secret)) => self.try_sasl_logins(seen, &user, secret, logins).await,
-            _ => LoginResults::new(),
-        };
-        let lockout = match (identity, &found) {
-            (Some(identity), Ok(Some(secret))) => {
-                let examines = logins == Logins::All || has_foreign_password(secret);
-                Fact::Known(Box::pin(self.lockout(seen, identity, &user, secret, examines)).await)
-            }
-            (None, _) if user != PLUGIN_USER => Fact::Unknown,
-            _ => Fact::Known(None),
-        };
-        let is_deleting =
-            identity.is_some_and(|it| user_records::deleting_users(it).contains(&user));
-        let summary = found.map(|it| it.map(|secret| summarize(&secret, ensemble)));
-        let secret = summary.map_or(Fact::Unknown, Fact::Known);
-        (
-            user,
-            UserLogin {
-                secret,
-                results,
-                is_deleting,
-                lockout,
-            },
-        )
-    }
+async fn observe_user(
+    cluster: &Cluster,
+    seen: &Observed,
+    ensemble: &Ensemble,
+    identity: Option<&Secret>,
+    user: String,
+    logins: Logins,
+) -> (String, UserLogin) {
+    let found =
+        security_state::secrets(cluster, &seen.namespace, [seen.name.user_secret(&user)]).await;
+    let found = found.map(|it| it.into_values().next());
+    let results = match &found {
+        Ok(Some(secret)) => try_sasl_logins(cluster, seen, &user, secret, logins).await,
+        _ => LoginResults::new(),
+    };
+    let lockout = match (identity, &found) {
+        (Some(identity), Ok(Some(secret))) => {
+            let examines = logins == Logins::All || has_foreign_password(secret);
+            Fact::Known(
+                Box::pin(user_lockout::lockout(
+                    cluster, seen, identity, &user, secret, examines,
+                ))
+                .await,
+            )
+        }
+        (None, _) if user != PLUGIN_USER => Fact::Unknown,
+        _ => Fact::Known(None),
+    };
+    let is_deleting = identity.is_some_and(|it| user_records::deleting_users(it).contains(&user));
+    let summary = found.map(|it| it.map(|secret| summarize(&secret, ensemble)));
+    let secret = summary.map_or(Fact::Unknown, Fact::Known);
+    (
+        user,
+        UserLogin {
+            secret,
+            results,
+            is_deleting,
+            lockout,
+        },
+    )
+}
 
-    /// Logs in at the serving servers whose pods list the user.
-    pub(crate) async fn try_sasl_logins(
-        &self,
-        seen: &Observed,
-        user: &str,
-        secret: &Secret,
-        logins: Logins,
-    ) -> LoginResults {
-        let Some(password) = credential_secrets::text(secret, PASSWORD) else {
-            return LoginResults::new();
-        };
-        let dial = self.dial(&seen.namespace);
-        let pods = seen
-            .serving()
-            .filter_map(|(it, _)| Some((it.id, it.pod.as_ref()?)));
-        let tries = pods
-            .filter(|(_, pod)| pod.security.sasl_users.contains_key(user))
-            .filter(|(_, pod)| logins == Logins::All || !was_read_at_start(secret, pod))
-            .map(|(id, pod)| {
-                let server = Access::new(&*dial, pod, self.deadline());
-                async move { (id, accepts(server, user, password).await) }
-            });
-        join_all(tries).await.into_iter().collect()
-    }
+/// Logs in at the serving servers whose pods list the user.
+pub(crate) async fn try_sasl_logins(
+    cluster: &Cluster,
+    seen: &Observed,
+    user: &str,
+    secret: &Secret,
+    logins: Logins,
+) -> LoginResults {
+    let Some(password) = credential_secrets::text(secret, PASSWORD) else {
+        return LoginResults::new();
+    };
+    let dial = cluster.dial(&seen.namespace);
+    let pods = seen
+        .serving()
+        .filter_map(|(it, _)| Some((it.id, it.pod.as_ref()?)));
+    let tries = pods
+        .filter(|(_, pod)| pod.security.sasl_users.contains_key(user))
+        .filter(|(_, pod)| logins == Logins::All || !was_read_at_start(secret, pod))
+        .map(|(id, pod)| {
+            let server = Access::new(&*dial, pod, cluster.deadline());
+            async move { (id, accepts(server, user, password).await) }
+        });
+    join_all(tries).await.into_iter().collect()
 }
 
 /// A server answers a SASL request even if it requires a certificate for all others.

@@ -23,14 +23,12 @@ const REOPEN_DELAY: Duration = Duration::from_secs(1);
 /// but none is missed.
 const FROM_CACHE: &str = "0";
 
-impl Cluster {
-    /// Yields whenever a pod of the ensemble is created, modified or deleted. Ends if the watch is
-    /// forbidden or cannot be opened, so the watch permission is optional.
-    pub(crate) fn watch_pods(&self, name: &EnsembleName) -> BoxStream<'static, ()> {
-        let (key, pod, instance) = (labels::NAME, labels::POD, labels::INSTANCE);
-        let params = WatchParams::default().labels(&format!("{key}={pod},{instance}={name}"));
-        watch_continuously(self.api(), params)
-    }
+/// Yields whenever a pod of the ensemble is created, modified or deleted. Ends if the watch is
+/// forbidden or cannot be opened, so the watch permission is optional.
+pub(crate) fn watch_pods(cluster: &Cluster, name: &EnsembleName) -> BoxStream<'static, ()> {
+    let (key, pod, instance) = (labels::NAME, labels::POD, labels::INSTANCE);
+    let params = WatchParams::default().labels(&format!("{key}={pod},{instance}={name}"));
+    watch_continuously(cluster.api(), params)
 }
 
 /// Reopens the watch whenever it ends.

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::server::shell::shell;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::inspection::Volume;
 use crate::ensemble::observed::inspection::Volumes;
@@ -19,41 +20,46 @@ const OLD_DATA_SCRIPT: &str = r#"cd /data || exit; [ "$1" != true ] || rm -rf be
 
 const OLD_DATA_TIMEOUT: Duration = Duration::from_secs(120);
 
-impl Cluster {
-    /// Measures a pod's volumes. The timeout is tripled, because starting a process takes longer
-    /// than a query.
-    pub(crate) async fn volumes(&self, pod: &Pod) -> Volumes {
-        match tokio::time::timeout(self.deadline() * 3, self.shell(pod, SCRIPT, &pod.mounts)).await
-        {
-            Ok(Ok(said)) => parse_volumes(&pod.mounts, &said)
-                .ok_or_else(|| "sh, df or du failed in its container".to_owned()),
-            Ok(Err(fault)) if fault.is_forbidden() => {
-                Err("this right is missing: get and create pods/exec".to_owned())
-            }
-            Ok(Err(fault)) => Err(fault.to_string()),
-            Err(_) => Err("no answer in time".to_owned()),
+/// Measures a pod's volumes. The timeout is tripled, because starting a process takes longer
+/// than a query.
+pub(crate) async fn volumes(cluster: &Cluster, pod: &Pod) -> Volumes {
+    match tokio::time::timeout(
+        cluster.deadline() * 3,
+        shell(cluster, pod, SCRIPT, &pod.mounts),
+    )
+    .await
+    {
+        Ok(Ok(said)) => parse_volumes(&pod.mounts, &said)
+            .ok_or_else(|| "sh, df or du failed in its container".to_owned()),
+        Ok(Err(fault)) if fault.is_forbidden() => {
+            Err("this right is missing: get and create pods/exec".to_owned())
         }
+        Ok(Err(fault)) => Err(fault.to_string()),
+        Err(_) => Err("no answer in time".to_owned()),
     }
+}
 
-    /// Returns the size in bytes of the old data that a restore left on the pod's disk.
-    pub(crate) async fn old_data_size(&self, pod: &Pod) -> Result<u64, Fault> {
-        self.run_old_data_script(pod, false).await
-    }
+/// Returns the size in bytes of the old data that a restore left on the pod's disk.
+pub(crate) async fn old_data_size(cluster: &Cluster, pod: &Pod) -> Result<u64, Fault> {
+    run_old_data_script(cluster, pod, false).await
+}
 
-    /// Deletes that data, and returns the number of bytes that remain.
-    pub(crate) async fn delete_old_data(&self, pod: &Pod) -> Result<u64, Fault> {
-        self.run_old_data_script(pod, true).await
-    }
+/// Deletes that data, and returns the number of bytes that remain.
+pub(crate) async fn delete_old_data(cluster: &Cluster, pod: &Pod) -> Result<u64, Fault> {
+    run_old_data_script(cluster, pod, true).await
+}
 
-    async fn run_old_data_script(&self, pod: &Pod, deletes: bool) -> Result<u64, Fault> {
-        let flag = [deletes.to_string()];
-        let said =
-            tokio::time::timeout(OLD_DATA_TIMEOUT, self.shell(pod, OLD_DATA_SCRIPT, &flag)).await;
-        let said = said.unwrap_or(Ok(String::new()))?;
-        let total = said.lines().last().and_then(|it| it.strip_suffix("total"));
-        let bytes = total.and_then(|it| it.trim().parse::<u64>().ok()?.checked_mul(1024));
-        bytes.ok_or_else(|| Fault::Answer(format!("du did not answer in pod {}", pod.name)))
-    }
+async fn run_old_data_script(cluster: &Cluster, pod: &Pod, deletes: bool) -> Result<u64, Fault> {
+    let flag = [deletes.to_string()];
+    let said = tokio::time::timeout(
+        OLD_DATA_TIMEOUT,
+        shell(cluster, pod, OLD_DATA_SCRIPT, &flag),
+    )
+    .await;
+    let said = said.unwrap_or(Ok(String::new()))?;
+    let total = said.lines().last().and_then(|it| it.strip_suffix("total"));
+    let bytes = total.and_then(|it| it.trim().parse::<u64>().ok()?.checked_mul(1024));
+    bytes.ok_or_else(|| Fault::Answer(format!("du did not answer in pod {}", pod.name)))
 }
 
 /// File system names and paths may contain spaces, so the numbers are read backwards from the

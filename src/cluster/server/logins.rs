@@ -49,94 +49,85 @@ impl LoginPolicy {
     }
 }
 
-impl Cluster {
-    /// Returns the superuser's login, or an anonymous one after a failure that `policy` tolerates.
-    pub(crate) async fn superuser_login(
-        &self,
-        name: &EnsembleName,
-        policy: LoginPolicy,
-    ) -> Result<Login, Fault> {
-        match self.passwords(&self.namespace, &name.identity()).await {
-            Ok((current, previous)) => Ok(Login {
-                superuser: [current].into_iter().chain(previous).collect(),
-                ..Login::default()
-            }),
-            Err(fault) if policy.tolerates(&fault) => Ok(Login::default()),
-            Err(fault) => Err(fault),
+/// Returns the superuser's login, or an anonymous one after a failure that `policy` tolerates.
+pub(crate) async fn superuser_login(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    policy: LoginPolicy,
+) -> Result<Login, Fault> {
+    match passwords(cluster, &cluster.namespace, &name.identity()).await {
+        Ok((current, previous)) => Ok(Login {
+            superuser: [current].into_iter().chain(previous).collect(),
+            ..Login::default()
+        }),
+        Err(fault) if policy.tolerates(&fault) => Ok(Login::default()),
+        Err(fault) => Err(fault),
+    }
+}
+
+/// Adds the credentials without which a server closes the session, if it requires any.
+pub(crate) async fn with_required_login(
+    cluster: &Cluster,
+    mut login: Login,
+    namespace: &str,
+    server: &ServerSecurity,
+) -> Result<Login, Fault> {
+    match server.ensemble.as_ref().zip(server.plugin_login()) {
+        Some((name, AuthScheme::Sasl)) => {
+            login.sasl = Some(
+                passwords(cluster, namespace, &name.user_secret(PLUGIN_USER))
+                    .await?
+                    .0,
+            );
         }
-    }
-
-    /// Adds the credentials without which a server closes the session, if it requires any.
-    pub(crate) async fn with_required_login(
-        &self,
-        mut login: Login,
-        namespace: &str,
-        server: &ServerSecurity,
-    ) -> Result<Login, Fault> {
-        match server.ensemble.as_ref().zip(server.plugin_login()) {
-            Some((name, AuthScheme::Sasl)) => {
-                login.sasl = Some(
-                    self.passwords(namespace, &name.user_secret(PLUGIN_USER))
-                        .await?
-                        .0,
-                );
-            }
-            Some((name, AuthScheme::X509)) => {
-                login.certificate = Some(
-                    self.key_pair(namespace, &TrustDomain::Client.server_secret(name))
-                        .await?,
-                );
-            }
-            None => {}
+        Some((name, AuthScheme::X509)) => {
+            login.certificate =
+                Some(key_pair(cluster, namespace, &TrustDomain::Client.server_secret(name)).await?);
         }
-        Ok(login)
+        None => {}
     }
+    Ok(login)
+}
 
-    /// Returns the certificate for a server's quorum ports, if they require one.
-    pub(crate) async fn quorum_certificate(
-        &self,
-        server: &ServerSecurity,
-    ) -> Result<Option<Tls>, Fault> {
-        match server
-            .ensemble
-            .as_ref()
-            .filter(|_| server.quorum_tls == QuorumTls::Required)
-        {
-            Some(name) => self
-                .key_pair(&self.namespace, &TrustDomain::Quorum.server_secret(name))
-                .await
-                .map(Some),
-            None => Ok(None),
-        }
+/// Returns the certificate for a server's quorum ports, if they require one.
+pub(crate) async fn quorum_certificate(
+    cluster: &Cluster,
+    server: &ServerSecurity,
+) -> Result<Option<Tls>, Fault> {
+    match server
+        .ensemble
+        .as_ref()
+        .filter(|_| server.quorum_tls == QuorumTls::Required)
+    {
+        Some(name) => key_pair(
+            cluster,
+            &cluster.namespace,
+            &TrustDomain::Quorum.server_secret(name),
+        )
+        .await
+        .map(Some),
+        None => Ok(None),
     }
+}
 
-    /// Returns the superuser's password.
-    ///
-    /// # Errors
-    /// [`Fault::Answer`] if the Secret contains none.
-    pub async fn password(&self, name: &EnsembleName) -> Result<SecretString, Fault> {
-        Ok(self.passwords(&self.namespace, &name.identity()).await?.0)
-    }
+/// Returns a Secret's password, and the previous one during a rotation.
+pub(crate) async fn passwords(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &str,
+) -> Result<(SecretString, Option<SecretString>), Fault> {
+    let secret: Secret = Api::namespaced(cluster.client.clone(), namespace)
+        .get(name)
+        .await?;
+    let [current, previous] = [identity_secret::PASSWORD, PREVIOUS_PASSWORD]
+        .map(|key| credential_secrets::text(&secret, key).map(SecretString::from));
+    let missing = || Fault::Answer(format!("Secret {name} contains no password"));
+    Ok((current.ok_or_else(missing)?, previous))
+}
 
-    /// Returns a Secret's password, and the previous one during a rotation.
-    pub(crate) async fn passwords(
-        &self,
-        namespace: &str,
-        name: &str,
-    ) -> Result<(SecretString, Option<SecretString>), Fault> {
-        let secret: Secret = Api::namespaced(self.client.clone(), namespace)
-            .get(name)
-            .await?;
-        let [current, previous] = [identity_secret::PASSWORD, PREVIOUS_PASSWORD]
-            .map(|key| credential_secrets::text(&secret, key).map(SecretString::from));
-        let missing = || Fault::Answer(format!("Secret {name} contains no password"));
-        Ok((current.ok_or_else(missing)?, previous))
-    }
-
-    pub(crate) async fn key_pair(&self, namespace: &str, name: &str) -> Result<Tls, Fault> {
-        let secret: Secret = Api::namespaced(self.client.clone(), namespace)
-            .get(name)
-            .await?;
-        Ok(credential_secrets::key_pair(&secret))
-    }
+pub(crate) async fn key_pair(cluster: &Cluster, namespace: &str, name: &str) -> Result<Tls, Fault> {
+    let secret: Secret = Api::namespaced(cluster.client.clone(), namespace)
+        .get(name)
+        .await?;
+    Ok(credential_secrets::key_pair(&secret))
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::server::shell::shell;
 use crate::ensemble::adoption::server_config::ServerConfig;
 use crate::ensemble::observed::Pod;
 
@@ -28,91 +29,87 @@ const JAAS_PROPERTY: &str = "java.security.auth.login.config";
 
 const SCRIPT_TIMEOUT: Duration = Duration::from_secs(60);
 
-impl Cluster {
-    pub(crate) async fn running_config(&self, pod: &Pod) -> Result<ServerConfig, Fault> {
-        let unreadable =
-            |what: &str| Fault::Answer(format!("sh in pod {} cannot read {what}", pod.name));
-        let read = async |path: String| {
-            self.complete_output(pod, FILE_SCRIPT, &path)
-                .await?
-                .ok_or_else(|| unreadable(&path))
-        };
-        let process = self
-            .complete_output(pod, PROCESS_SCRIPT, "")
+pub(crate) async fn running_config(cluster: &Cluster, pod: &Pod) -> Result<ServerConfig, Fault> {
+    let unreadable =
+        |what: &str| Fault::Answer(format!("sh in pod {} cannot read {what}", pod.name));
+    let read = async |path: String| {
+        complete_output(cluster, pod, FILE_SCRIPT, &path)
             .await?
-            .unwrap_or_default();
-        let [directory, user, file, ref flags @ ..] = process.lines().collect::<Vec<&str>>()[..]
-        else {
-            return Err(unreadable("the command line of a ZooKeeper server"));
-        };
-        let mut config = ServerConfig {
-            user: user.parse().unwrap_or(0),
-            working_directory: directory.to_owned(),
-            flags: flags.iter().map(ToString::to_string).collect(),
-            ..ServerConfig::default()
-        };
-        config.add_entries(&read(config.absolute(file)).await?);
-        if let Some(path) = config.entries.get("dynamicConfigFile") {
-            config.add_entries(&read(config.absolute(path)).await?);
-        }
-        if let Some(path) = config
-            .system_properties()
-            .get(JAAS_PROPERTY)
-            .map(|it| config.absolute(it.trim_start_matches('=')))
-        {
-            config.jaas = Some(read(path).await?);
-        }
-        let [data, _] = config.data_directories();
-        let id = self
-            .complete_output(pod, FILE_SCRIPT, &format!("{data}/myid"))
-            .await?;
-        config.id = id.and_then(|it| it.lines().next()?.trim().parse().ok());
-        Ok(config)
+            .ok_or_else(|| unreadable(&path))
+    };
+    let process = complete_output(cluster, pod, PROCESS_SCRIPT, "")
+        .await?
+        .unwrap_or_default();
+    let [directory, user, file, ref flags @ ..] = process.lines().collect::<Vec<&str>>()[..] else {
+        return Err(unreadable("the command line of a ZooKeeper server"));
+    };
+    let mut config = ServerConfig {
+        user: user.parse().unwrap_or(0),
+        working_directory: directory.to_owned(),
+        flags: flags.iter().map(ToString::to_string).collect(),
+        ..ServerConfig::default()
+    };
+    config.add_entries(&read(config.absolute(file)).await?);
+    if let Some(path) = config.entries.get("dynamicConfigFile") {
+        config.add_entries(&read(config.absolute(path)).await?);
     }
+    if let Some(path) = config
+        .system_properties()
+        .get(JAAS_PROPERTY)
+        .map(|it| config.absolute(it.trim_start_matches('=')))
+    {
+        config.jaas = Some(read(path).await?);
+    }
+    let [data, _] = config.data_directories();
+    let id = complete_output(cluster, pod, FILE_SCRIPT, &format!("{data}/myid")).await?;
+    config.id = id.and_then(|it| it.lines().next()?.trim().parse().ok());
+    Ok(config)
+}
 
-    /// Returns whether a name resolves in a pod, or `None` if the pod has no `getent`.
-    pub(crate) async fn resolves(&self, pod: &Pod, host: &str) -> Result<Option<bool>, Fault> {
-        let code = self
-            .complete_output(
-                pod,
-                r#"getent ahosts "$1" >/dev/null; printf '%s\0' $?"#,
-                host,
-            )
-            .await?;
-        Ok((code.as_deref() != Some("127")).then(|| code.as_deref() == Some("0")))
-    }
+/// Returns whether a name resolves in a pod, or `None` if the pod has no `getent`.
+pub(crate) async fn resolves(
+    cluster: &Cluster,
+    pod: &Pod,
+    host: &str,
+) -> Result<Option<bool>, Fault> {
+    let code = complete_output(
+        cluster,
+        pod,
+        r#"getent ahosts "$1" >/dev/null; printf '%s\0' $?"#,
+        host,
+    )
+    .await?;
+    Ok((code.as_deref() != Some("127")).then(|| code.as_deref() == Some("0")))
+}
 
-    /// Returns whether any member list on the disk of one of the plugin's servers makes it a voter,
-    /// or `None` if the lists cannot be read.
-    pub(crate) async fn has_vote_on_disk(&self, pod: &Pod, id: u8) -> Option<bool> {
-        let script = r#"grep -h '' "$1"* && printf '\0'"#;
-        let lists = self
-            .complete_output(pod, script, "/data/conf/zoo.cfg.dynamic")
-            .await
-            .ok()??;
-        let own = format!("server.{id}=");
-        Some(
-            lists
-                .lines()
-                .any(|it| it.starts_with(&own) && !it.contains(":observer")),
-        )
-    }
+/// Returns whether any member list on the disk of one of the plugin's servers makes it a voter,
+/// or `None` if the lists cannot be read.
+pub(crate) async fn has_vote_on_disk(cluster: &Cluster, pod: &Pod, id: u8) -> Option<bool> {
+    let script = r#"grep -h '' "$1"* && printf '\0'"#;
+    let lists = complete_output(cluster, pod, script, "/data/conf/zoo.cfg.dynamic")
+        .await
+        .ok()??;
+    let own = format!("server.{id}=");
+    Some(
+        lists
+            .lines()
+            .any(|it| it.starts_with(&own) && !it.contains(":observer")),
+    )
+}
 
-    /// Returns a script's output if it ends with the NUL that marks success.
-    async fn complete_output(
-        &self,
-        pod: &Pod,
-        script: &str,
-        argument: &str,
-    ) -> Result<Option<String>, Fault> {
-        let output = tokio::time::timeout(
-            SCRIPT_TIMEOUT,
-            self.shell(pod, script, &[argument.to_owned()]),
-        )
-        .await;
-        let output = output.map_err(|_| {
-            Fault::Answer(format!("sh in pod {} did not finish in time", pod.name))
-        })??;
-        Ok(output.strip_suffix('\0').map(str::to_owned))
-    }
+/// Returns a script's output if it ends with the NUL that marks success.
+async fn complete_output(
+    cluster: &Cluster,
+    pod: &Pod,
+    script: &str,
+    argument: &str,
+) -> Result<Option<String>, Fault> {
+    let output = tokio::time::timeout(
+        SCRIPT_TIMEOUT,
+        shell(cluster, pod, script, &[argument.to_owned()]),
+    )
+    .await;
+    let output = output
+        .map_err(|_| Fault::Answer(format!("sh in pod {} did not finish in time", pod.name)))??;
+    Ok(output.strip_suffix('\0').map(str::to_owned))
 }

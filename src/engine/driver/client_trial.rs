@@ -9,8 +9,11 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use crate::cluster::Fault;
+use crate::cluster::observe::security_state::tls_secrets;
 use crate::cluster::server::access::Access;
+use crate::cluster::server::logins;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::with_required_login;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::tls::shares_cipher_suite;
 use crate::engine::Context;
@@ -62,7 +65,7 @@ impl<'a> ClientTrial<'a> {
         let secure = plain.at_tls_port();
         let mut stored = None;
         if secure.is_some() {
-            let secrets = cluster.tls_secrets(&seen.namespace, ensemble).await;
+            let secrets = tls_secrets(cluster, &seen.namespace, ensemble).await;
             let secrets = self.unless_unavailable("the certificate's issuer", secrets)?;
             stored = secrets.map(|it| it.certificates(ensemble));
             if !shares_cipher_suite(ensemble) {
@@ -90,12 +93,11 @@ impl<'a> ClientTrial<'a> {
     /// Returns the plugin's own credentials, with SASL wherever the server offers it.
     async fn login(&self, seen: &Observed, pod: &Pod) -> Result<Login, Fault> {
         let (cluster, namespace) = (self.context.cluster, &seen.namespace);
-        let mut login = cluster
-            .with_required_login(Login::default(), namespace, &pod.security)
-            .await?;
+        let mut login =
+            with_required_login(cluster, Login::default(), namespace, &pod.security).await?;
         if pod.security.has_sasl && login.sasl.is_none() {
             let secret = seen.name.user_secret(PLUGIN_USER);
-            login.sasl = Some(cluster.passwords(namespace, &secret).await?.0);
+            login.sasl = Some(logins::passwords(cluster, namespace, &secret).await?.0);
         }
         Ok(login)
     }

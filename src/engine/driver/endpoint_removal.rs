@@ -6,6 +6,7 @@
 //! server out of its Services.
 
 use crate::cluster::Fault;
+use crate::cluster::change::pod_and_claim_deletion::remove_from_services;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -34,7 +35,7 @@ pub(crate) async fn remove(context: &Context<'_>, seen: &Observed, step: &Step) 
         ));
     }
     for pod in pods {
-        match context.cluster.remove_from_services(pod).await {
+        match remove_from_services(context.cluster, pod).await {
             Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
                 return Some(text!(
                     "{RISK}, because its pod cannot be removed from its Services; this right is missing: patch pods"

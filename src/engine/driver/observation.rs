@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use crate::cluster::Fault;
+use crate::cluster::observe::observe;
 use crate::cluster::observe::poller::Decided;
 use crate::cluster::observe::poller::Poller;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -37,10 +38,7 @@ impl<'a> DriverPoller<'a> {
         &self,
         state: &RefCell<DriverState>,
     ) -> Result<Option<Observed>, Error> {
-        let found = self
-            .context
-            .cluster
-            .observe(self.name, ProbeOptions::default());
+        let found = observe(self.context.cluster, self.name, ProbeOptions::default());
         self.require_found(state, found.await)
     }
 

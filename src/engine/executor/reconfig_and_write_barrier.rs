@@ -3,7 +3,9 @@
 use tokio::time::Instant;
 
 use crate::cluster::Unreachable;
+use crate::cluster::change::reconfigure;
 use crate::cluster::change::reconfigure::ReconfigError;
+use crate::cluster::change::reconfigure::reconfigure_with;
 use crate::engine::Context;
 use crate::engine::executor::StepOutcome;
 use crate::ensemble::Observed;
@@ -25,11 +27,8 @@ pub(crate) async fn reconfigure(
     by: Instant,
 ) -> Result<StepOutcome, Error> {
     let (cluster, name) = (context.cluster, &seen.name);
-    let ask = async |via| {
-        cluster
-            .reconfigure_with(name, &security(seen, via), via, change, by)
-            .await
-    };
+    let ask =
+        async |via| reconfigure_with(cluster, name, &security(seen, via), via, change, by).await;
     send_as_superuser(seen, via, ask).await
 }
 
@@ -41,7 +40,7 @@ pub(crate) async fn barrier(
     by: Instant,
 ) -> Result<StepOutcome, Error> {
     let (cluster, name) = (context.cluster, &seen.name);
-    let ask = async |via| cluster.barrier(name, &security(seen, via), via, by).await;
+    let ask = async |via| reconfigure::barrier(cluster, name, &security(seen, via), via, by).await;
     send_as_superuser(seen, via, ask).await
 }
 

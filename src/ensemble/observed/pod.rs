@@ -9,7 +9,7 @@ use crate::ensemble::znode_path::is_below;
 
 /// A server's pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Pod {
+pub(crate) struct Pod {
     /// The pod's name.
     pub(crate) name: String,
     /// The UID, which distinguishes pods of the same name.

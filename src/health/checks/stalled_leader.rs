@@ -1,6 +1,7 @@
 //! The rule for a leader that is serving but commits no writes.
 
 use crate::ensemble::Observed;
+use crate::ensemble::observed::Pod;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
@@ -25,7 +26,7 @@ fn stalled(seen: &Observed) -> Vec<Case> {
     // Restart only the container: `restart` refuses while a voter is out of sync, and a new pod may
     // get a different template or an empty disk.
     let pod = leader.pod.as_ref().filter(|_| seen.is_managed());
-    let fix = pod.map(|pod| pod.kill_container_command());
+    let fix = pod.map(Pod::kill_container_command);
     vec![Case::new(what).about([leader.id]).with_fix(fix)]
 }
 

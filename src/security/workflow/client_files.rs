@@ -3,7 +3,11 @@
 use k8s_openapi::api::core::v1::Secret;
 
 use crate::cluster::Fault;
+use crate::cluster::change::secret_writes::edit_registry;
+use crate::cluster::change::secret_writes::send_secret;
+use crate::cluster::observe::client_secrets::for_client;
 use crate::cluster::observe::security_state::TlsSecrets;
+use crate::cluster::observe::security_state::registered_secrets;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::CHAIN_KEY;
@@ -100,7 +104,7 @@ pub(crate) async fn existing_secret(
     record: &ClientRecord,
 ) -> Result<Option<Secret>, Error> {
     let (home, name) = (&context.cluster.namespace, &ensemble.name);
-    let target = context.cluster.for_client(record);
+    let target = for_client(context.cluster, record);
     let existing: Option<Secret> = target
         .get(&record.name)
         .await
@@ -155,15 +159,15 @@ pub(crate) async fn write_secret(
 ) -> Result<(), Error> {
     let (cluster, name) = (context.cluster, &ensemble.name);
     let existing = existing_secret(context, ensemble, record).await?;
-    let registered = cluster.registered_secrets(name).await?;
+    let registered = registered_secrets(cluster, name).await?;
     let has_user = registered.contains(&name.user_secret(&record.user));
     let empty = client_secret::empty(ensemble, &cluster.namespace, record);
     let mut secret = files.stored_in(existing.as_ref().unwrap_or(&empty));
     let annotations = secret.metadata.annotations.get_or_insert_default();
     annotations.insert(WITHOUT_USER.to_owned(), (!has_user).to_string());
-    let target = cluster.for_client(record);
+    let target = for_client(cluster, record);
     let send = async |is_trial| {
-        let sent = Box::pin(target.send_secret(existing.as_ref(), &secret, is_trial)).await;
+        let sent = Box::pin(send_secret(&target, existing.as_ref(), &secret, is_trial)).await;
         sent.map(drop).map_err(|it| access_error(record, it))
     };
     match dry_run {
@@ -173,18 +177,15 @@ pub(crate) async fn write_secret(
         DryRun::None if record.namespace.is_some() => send(true).await?,
         DryRun::None => {}
     }
-    cluster
-        .edit_registry(name, |it| it.add_client(name, record))
-        .await?;
+    edit_registry(cluster, name, |it| it.add_client(name, record)).await?;
     send(false).await?;
     if record.namespace.is_some()
         && let Some(issued) = Certificate::all_from_pem(files.certificate.as_bytes()).first()
     {
-        cluster
-            .edit_registry(name, |it| {
-                it.expiry.insert(record.to_string(), issued.not_after);
-            })
-            .await?;
+        edit_registry(cluster, name, |it| {
+            it.expiry.insert(record.to_string(), issued.not_after);
+        })
+        .await?;
     }
     Box::pin(backup_schedule::keep_working(
         context,

@@ -10,8 +10,11 @@ use k8s_openapi::api::core::v1::Secret;
 use secrecy::SecretString;
 
 use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::restore_disk::record_in_identity;
+use crate::cluster::change::secret_writes::write_secret;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::with_required_login;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::engine::driver::Drive;
@@ -138,10 +141,7 @@ impl Phases for Rotation {
             let walk = Box::pin(replace_in_acls(context, &result.seen, &identity));
             interruptible(lease.hold_during(walk)).await?;
             let rotated = with_values(&identity, &[(PREVIOUS_PASSWORD, None)]);
-            context
-                .cluster
-                .write_secret(Some(&identity), &rotated)
-                .await?;
+            write_secret(context.cluster, Some(&identity), &rotated).await?;
             self.is_accepted.set(true);
         }
         Ok(result)
@@ -198,10 +198,7 @@ async fn begin(context: &Context<'_>, name: &EnsembleName) -> Result<Secret, Err
         deleted_users: [SUPERUSER.to_owned()].into(),
         ..IdentityRecords::default()
     };
-    let identity = context
-        .cluster
-        .record_in_identity(name, &identity, &records)
-        .await?;
+    let identity = record_in_identity(context.cluster, name, &identity, &records).await?;
     let password = new_password()?;
     let digest = identity_secret::digest_id(SUPERUSER, &password);
     let previous = credential_secrets::text(&identity, PASSWORD);
@@ -214,10 +211,7 @@ async fn begin(context: &Context<'_>, name: &EnsembleName) -> Result<Secret, Err
         ],
     );
     context.ui.status(&write_step(name));
-    Ok(context
-        .cluster
-        .write_secret(Some(&identity), &rotated)
-        .await?)
+    Ok(write_secret(context.cluster, Some(&identity), &rotated).await?)
 }
 
 async fn is_accepted_by_all(
@@ -241,9 +235,7 @@ async fn is_accepted_by_all(
             superuser: superuser.clone(),
             ..Login::default()
         };
-        let login = cluster
-            .with_required_login(login, &seen.namespace, &pod.security)
-            .await?;
+        let login = with_required_login(cluster, login, &seen.namespace, &pod.security).await?;
         let server = Access::new(&*dial, pod, acl_rewrite::REQUEST_TIMEOUT).with_login(&login);
         let mut session = client_session::open(server).await.map_err(failed)?;
         let is_accepted = session

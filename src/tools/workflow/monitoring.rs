@@ -1,6 +1,7 @@
 //! Gathers what an ensemble's alerts depend on, and warns of settings that hide its metrics.
 
 use crate::cluster::Fault;
+use crate::cluster::observe::security_state;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -35,9 +36,9 @@ pub(crate) async fn certificate_expiry(
     name: &EnsembleName,
 ) -> Result<Option<i64>, Fault> {
     let cluster = context.cluster;
-    let secrets = cluster
-        .secrets(&cluster.namespace, TrustDomain::all_secrets(name))
-        .await?;
+    let secrets =
+        security_state::secrets(cluster, &cluster.namespace, TrustDomain::all_secrets(name))
+            .await?;
     let contents = secrets.values().map(credential_secrets::certificates);
     Ok(contents
         .filter_map(|it| Some(it.certificate()?.not_after))

@@ -8,6 +8,7 @@ use crate::archive::capture::BackupCapture;
 use crate::archive::input_source::BackupSource;
 use crate::archive::tree_diff::TreeDiff;
 use crate::backup::cluster::known_users::known_users;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
@@ -72,7 +73,7 @@ pub(super) async fn with_ensemble(
 /// Returns the digest ids of the SASL passwords that a restore generated, as far as they can be
 /// read. They are no difference in an ACL that still has the lost password.
 async fn substitutes(context: &Context<'_>, name: &EnsembleName) -> Vec<String> {
-    let seen = context.cluster.observe_pods(name).await.ok().flatten();
+    let seen = observe_pods(context.cluster, name).await.ok().flatten();
     let mut pods = seen
         .iter()
         .flat_map(|it| it.members.values())

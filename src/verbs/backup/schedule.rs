@@ -13,6 +13,13 @@ use crate::backup::workflow::schedule::job_image::JobImage;
 use crate::backup::workflow::schedule::objects::schedule_documents;
 use crate::backup::workflow::schedule::preflight::require_dependencies;
 use crate::backup::workflow::schedule::preflight::schedule_objects;
+use crate::cluster::change::backup_schedule::apply_schedule as write_schedule;
+use crate::cluster::change::backup_schedule::check_schedule;
+use crate::cluster::change::backup_schedule::delete_schedule_object;
+use crate::cluster::observe::backup_schedule::registered_secret_names;
+use crate::cluster::observe::backup_schedule::schedule_cron_job;
+use crate::cluster::observe::backup_schedule::schedule_format;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::file_warning::look_up_and_warn;
@@ -118,7 +125,7 @@ async fn set_schedule(
     let mut schedule = complete.to_schedule(name, &context.cluster.namespace, image.name());
     // Naming the same image again does not make its plugin newer.
     if current.as_deref() == Some(image.name()) && Some(image.name()) != RELEASE_IMAGE {
-        schedule.format = context.cluster.schedule_format(name).await;
+        schedule.format = schedule_format(context.cluster, name).await;
     }
     if flags.dry_run == DryRun::None && job.is_some() {
         confirm_losses(context, earlier.as_ref(), &complete)?;
@@ -160,9 +167,7 @@ async fn existing_job(
     name: &EnsembleName,
     dry_run: DryRun,
 ) -> Result<Option<CronJob>, Error> {
-    let read = context
-        .cluster
-        .schedule_cron_job(&context.cluster.namespace, name);
+    let read = schedule_cron_job(context.cluster, &context.cluster.namespace, name);
     if dry_run != DryRun::Client {
         return Ok(read.await?);
     }
@@ -199,11 +204,11 @@ async fn apply_schedule(
     schedule_objects(context, name).await?;
     Box::pin(helper_pods::check_schedule(context, schedule, &settings)).await?;
     if dry_run == DryRun::Server {
-        context.cluster.check_schedule(&documents).await?;
+        check_schedule(context.cluster, &documents).await?;
         context.print_api_warnings();
         return print();
     }
-    context.cluster.apply_schedule(&documents).await?;
+    write_schedule(context.cluster, &documents).await?;
     context.print_api_warnings();
     let (at, store, flags) = (schedule.cron, schedule.store, schedule.flags.join(" "));
     context.ui.status(&format!(
@@ -235,9 +240,7 @@ async fn registered_secrets(
     schedule: &Schedule<'_>,
     dry_run: DryRun,
 ) -> Result<BTreeSet<String>, Error> {
-    let read = context
-        .cluster
-        .registered_secret_names(schedule.namespace, schedule.ensemble);
+    let read = registered_secret_names(context.cluster, schedule.namespace, schedule.ensemble);
     match (encrypts(&schedule.flags), dry_run == DryRun::Client) {
         (false, true) => Ok(BTreeSet::new()),
         (false, false) => Ok(read.await.unwrap_or_default()),
@@ -283,7 +286,12 @@ async fn settings(
     is_dry_run: bool,
 ) -> Result<Ensemble, Error> {
     let known = if is_dry_run {
-        match tokio::time::timeout(DRY_RUN_TIMEOUT, context.cluster.intent(name)).await {
+        match tokio::time::timeout(
+            DRY_RUN_TIMEOUT,
+            minimal_pod_observation::intent(context.cluster, name),
+        )
+        .await
+        {
             Ok(Ok((Intent::Known(ensemble), _))) => Some(*ensemble),
             _ => None,
         }
@@ -317,7 +325,7 @@ async fn delete_schedule(
     look_up_and_warn(context, name).await;
     for object in objects {
         if dry_run == DryRun::None {
-            context.cluster.delete_schedule_object(&object).await?;
+            delete_schedule_object(context.cluster, &object).await?;
         }
         context
             .ui

@@ -10,6 +10,8 @@ use crate::archive::archive_writer::Backup;
 use crate::archive::manifest::Manifest;
 use crate::archive::saved_secrets;
 use crate::archive::saved_secrets::SavedSecrets;
+use crate::cluster::observe::backup_schedule::identity_metadata;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -35,7 +37,12 @@ pub(super) async fn include(
     earlier: &mut EarlierSecrets,
 ) -> Result<(), Error> {
     let (ui, settings) = (context.ui, manifest.settings());
-    if settings.is_none() && matches!(context.cluster.intent(name).await, Ok((Intent::Absent, _))) {
+    if settings.is_none()
+        && matches!(
+            minimal_pod_observation::intent(context.cluster, name).await,
+            Ok((Intent::Absent, _))
+        )
+    {
         ui.warning(&format!(
             "the backup has no Secrets, because kubectl zk does not manage an ensemble {name}"
         ));
@@ -101,7 +108,7 @@ pub(super) async fn leave_out(
         return Ok(());
     };
     let name = &ensemble.name;
-    let identity = cluster.identity_metadata(&cluster.namespace, name).await;
+    let identity = identity_metadata(cluster, &cluster.namespace, name).await;
     if identity.is_err()
         && (ensemble.security.has_client_credentials() || has_digest_acl(&backup.snapshot)?)
     {

@@ -1,6 +1,7 @@
 //! Opens a session with a Service endpoint and diagnoses failures.
 
 use crate::cluster::Cluster;
+use crate::cluster::observe::third_party::mutual_tls_probe::probe_over_tls;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::ServerSession;
@@ -29,9 +30,15 @@ pub(crate) async fn open_at_endpoint(
     let secure = match &endpoint.secrets[..] {
         [] => None,
         secrets => {
-            cluster
-                .probe_over_tls(server, &cluster.namespace, secrets, false, Depth::Brief)
-                .await
+            probe_over_tls(
+                cluster,
+                server,
+                &cluster.namespace,
+                secrets,
+                false,
+                Depth::Brief,
+            )
+            .await
         }
     };
     let probe = match secure {

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::cluster::observe;
+use crate::cluster::observe::third_party::observe_third_party;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found_for_verb;
@@ -144,17 +146,9 @@ pub(crate) async fn require_client_service(
     if let Some(service) = service.as_ref().filter(|service| service.is_known) {
         return Ok(service.clone());
     }
-    match context
-        .cluster
-        .observe(name, ProbeOptions::nobody())
-        .await?
-    {
+    match observe::observe(context.cluster, name, ProbeOptions::nobody()).await? {
         Some(_) => service.ok_or_else(|| no_service(name)),
-        None => match context
-            .cluster
-            .observe_third_party(name, ProbeOptions::default())
-            .await?
-        {
+        None => match observe_third_party(context.cluster, name, ProbeOptions::default()).await? {
             Some(seen) => {
                 let service = service_of(context, &seen, false).await?;
                 warn_of_standalone(context, &seen);
@@ -236,16 +230,13 @@ pub(crate) async fn observe(
     args: &ConnectionStringArgs,
 ) -> Result<Observed, Error> {
     let (cluster, probe_options) = (context.cluster, ProbeOptions::default());
-    if let Some(seen) = cluster.observe(&args.name, probe_options).await? {
+    if let Some(seen) = observe::observe(cluster, &args.name, probe_options).await? {
         if seen.serving().next().is_none() {
             require_probe_permission(context, &seen).await?;
         }
         return Ok(seen);
     }
-    match cluster
-        .observe_third_party(&args.name, probe_options)
-        .await?
-    {
+    match observe_third_party(cluster, &args.name, probe_options).await? {
         Some(seen) => Ok(seen),
         None => Err(not_found_for_verb(context, &args.name, VERB.needs).await),
     }

@@ -5,6 +5,7 @@ use secrecy::ExposeSecret as _;
 use crate::cluster::Cluster;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::with_required_login;
 use crate::engine::client_session::credentials_error;
 use crate::engine::client_session::describe_session_error;
 use crate::ensemble::intent::security_settings::AuthScheme;
@@ -48,8 +49,7 @@ impl Security {
         else {
             return Ok(Login::default());
         };
-        cluster
-            .with_required_login(Login::default(), &cluster.namespace, server)
+        with_required_login(cluster, Login::default(), &cluster.namespace, server)
             .await
             .map_err(credentials_error)
     }

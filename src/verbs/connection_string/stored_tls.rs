@@ -1,5 +1,9 @@
 //! Examines the TLS Secrets for `--verify`: those of the servers, and those that `tls client` wrote.
 
+use crate::cluster::observe::client_secrets::client_secrets;
+use crate::cluster::observe::client_secrets::secret_registry;
+use crate::cluster::observe::observe;
+use crate::cluster::observe::security_state::tls_secrets;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -34,10 +38,10 @@ impl StoredTls {
         needs_certificate: bool,
     ) -> Result<Self, Error> {
         let (cluster, mut stored) = (context.cluster, Self::default());
-        let seen = cluster.observe(&args.name, ProbeOptions::nobody()).await;
+        let seen = observe(cluster, &args.name, ProbeOptions::nobody()).await;
         if let Some(ensemble) = seen.iter().flatten().find_map(|it| it.ensemble()) {
             stored.external.clone_from(&ensemble.security.tls_secret);
-            if let Ok(secrets) = cluster.tls_secrets(&cluster.namespace, ensemble).await {
+            if let Ok(secrets) = tls_secrets(cluster, &cluster.namespace, ensemble).await {
                 stored.certificates = secrets.certificates(ensemble);
                 let trusted: Vec<_> = stored
                     .certificates
@@ -99,10 +103,9 @@ impl StoredTls {
         needs_certificate: bool,
     ) -> Result<(), Error> {
         let (cluster, login) = (context.cluster, args.security.login.as_ref());
-        let registered = cluster.secret_registry(&args.name).await.ok();
-        let (clients, objects) = cluster
-            .client_secrets(&cluster.namespace, &args.name, registered.as_ref())
-            .await;
+        let registered = secret_registry(cluster, &args.name).await.ok();
+        let (clients, objects) =
+            client_secrets(cluster, &cluster.namespace, &args.name, registered.as_ref()).await;
         if let Some(why) = clients.unknown_reason() {
             context
                 .ui

@@ -8,8 +8,14 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::cluster::Fault;
+use crate::cluster::change::delete;
 use crate::cluster::change::delete::Kind as Of;
 use crate::cluster::change::delete::OwnedObject;
+use crate::cluster::change::delete::owned_objects;
+use crate::cluster::change::delete::remaining_pods;
+use crate::cluster::change::lease_and_fencing;
+use crate::cluster::change::lease_and_fencing::check_fence;
+use crate::cluster::change::restore_disk::has_helper_pod;
 use crate::engine::Context;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
@@ -86,8 +92,8 @@ async fn sweep(
 
 /// Tries once more if the connection breaks: a deletion names a uid and a version, so it cannot be carried out twice.
 async fn remove(context: &Context<'_>, object: &OwnedObject) -> Result<(), Fault> {
-    match context.cluster.remove(object, false).await {
-        Err(fault) if fault.is_disconnect() => context.cluster.remove(object, false).await,
+    match delete::remove(context.cluster, object, false).await {
+        Err(fault) if fault.is_disconnect() => delete::remove(context.cluster, object, false).await,
         removed => removed,
     }
 }
@@ -101,14 +107,14 @@ async fn check_lease(
 ) -> Result<(), Error> {
     let (cluster, name) = (context.cluster, &args.name);
     let Some(lease) = lease else {
-        return match cluster.announced(name).await {
+        return match lease_and_fencing::announced(cluster, name).await {
             Err(fault) if fault.is_not_found() => Ok(()),
             Ok(_) => Err(preempted_error(context, name, "delete").await),
             Err(fault) => Err(fault.into()),
         };
     };
     let id = lease.id();
-    match cluster.check_fence(lease.fence_token(&id)).await {
+    match check_fence(cluster, lease.fence_token(&id)).await {
         Err(fault) if fault.is_stale() => Err(preempted_error(context, name, "delete").await),
         held => Ok(held?),
     }
@@ -125,7 +131,7 @@ async fn list_remaining(
     if matches!(stage, Stage::Rest | Stage::Intent) {
         return Ok(left);
     }
-    let pods = context.cluster.remaining_pods(&args.name).await?;
+    let pods = remaining_pods(context.cluster, &args.name).await?;
     let of_these = going.iter().map(|id| format!("pod/{}", args.name.pod(*id)));
     let of_these: BTreeSet<String> = of_these.collect();
     let counts = |pod: &String| stage == Stage::Servers || of_these.contains(pod);
@@ -138,7 +144,7 @@ async fn stage_objects(
     args: &DeleteArgs,
     (stage, going): (Stage, &BTreeSet<ServerId>),
 ) -> Result<Vec<OwnedObject>, Fault> {
-    let mut objects = context.cluster.owned_objects(&args.name).await?;
+    let mut objects = owned_objects(context.cluster, &args.name).await?;
     let intent = args.name.intent();
     let goes = |object: &OwnedObject| {
         going
@@ -159,7 +165,7 @@ async fn stage_objects(
 
 /// Fails if the pod of a restore keeps a claim from being deleted.
 async fn check_helper_pod(context: &Context<'_>, args: &DeleteArgs) -> Result<(), Error> {
-    if !context.cluster.has_helper_pod(&args.name).await {
+    if !has_helper_pod(context.cluster, &args.name).await {
         return Ok(());
     }
     let pod = args.name.restore_pod();

@@ -15,6 +15,8 @@ use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Log;
 use crate::cluster::observe::logs::LogOptions;
 use crate::cluster::observe::logs::Since;
+use crate::cluster::observe::logs::open_log;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::engine::Context;
 use crate::engine::server_log::Level;
 use crate::ensemble::EnsembleName;
@@ -156,11 +158,7 @@ impl<'a> ServerLog<'a> {
             pod: &pod.name,
             name: &pod.container,
         };
-        let log = self
-            .context
-            .cluster
-            .open_log(container, self.options)
-            .await?;
+        let log = open_log(self.context.cluster, container, self.options).await?;
         self.since.get_or_insert_with(Instant::now);
         Ok(log)
     }
@@ -175,7 +173,7 @@ impl<'a> ServerLog<'a> {
     /// pod, or starts at the beginning in a new one.
     async fn refresh_pod(&mut self) -> Result<(), Fault> {
         (self.log, self.message) = (None, None);
-        let seen = match self.context.cluster.observe_pods(&self.name).await {
+        let seen = match observe_pods(self.context.cluster, &self.name).await {
             Err(fault) if fault.is_transient() => None,
             seen => seen?,
         };

@@ -8,6 +8,7 @@ use jiff::Timestamp;
 
 use crate::archive::input_source::BackupSource;
 use crate::archive::tree_diff::TreeDiff;
+use crate::cluster::observe::data_comparison::compare_data;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::four_letter::require_probe_permission;
@@ -62,7 +63,7 @@ impl DataRepair<'_> {
             let serving = seen.serving().map(|(it, _)| it.id).collect();
             return Box::pin(self.preview(&saver, serving)).await;
         }
-        let compared = Box::pin(context.cluster.compare_data(&seen, true)).await;
+        let compared = Box::pin(compare_data(context.cluster, &seen, true)).await;
         let (leader, of_leader) = Box::pin(saver.save(leader)).await?;
         let before = (&BackupSource::from_path(&leader.path), &*of_leader);
         let (mut differing, mut is_proven) = (Vec::new(), false);

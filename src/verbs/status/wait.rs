@@ -7,6 +7,8 @@ use clap::ValueEnum;
 
 use crate::cluster::observe::poller::Decided;
 use crate::cluster::observe::poller::Poller;
+use crate::cluster::observe::third_party::observe_third_party;
+use crate::cluster::observe::watch::watch_pods;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found;
@@ -75,7 +77,7 @@ pub(super) async fn wait(
     timeout: Duration,
 ) -> Result<(), Error> {
     let progress = RefCell::new(Progress::new(context.ui));
-    let pace = Pace::with_notifications(context.cluster.watch_pods(name));
+    let pace = Pace::with_notifications(watch_pods(context.cluster, name));
     let last = RefCell::new(String::new());
     let diagnosis = RefCell::new(WaitDiagnosis::default());
     let looking = Poller::new(context.cluster, name, probe_options);
@@ -85,11 +87,7 @@ pub(super) async fn wait(
         let decided = looking.decided(pace.is_quiet(), summed, waits, |_| false);
         let (mut seen, mut next) = match decided.await {
             Ok(Some(Decided { seen, next, .. })) => (seen, next),
-            Ok(None) => match context
-                .cluster
-                .observe_third_party(name, probe_options)
-                .await?
-            {
+            Ok(None) => match observe_third_party(context.cluster, name, probe_options).await? {
                 Some(seen) => {
                     let next = summed(&seen);
                     (seen, next)

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 
+use crate::cluster::observe::security_state::tls_secrets;
 use crate::engine::Context;
 use crate::engine::output_path_checks;
 use crate::engine::private_file;
@@ -84,7 +85,7 @@ pub(super) async fn run(
     args: &ClientArgs,
 ) -> Result<(), Error> {
     let (cluster, user) = (context.cluster, &args.login);
-    let secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+    let secrets = tls_secrets(cluster, &cluster.namespace, ensemble).await?;
     let stored = secrets.certificates(ensemble);
     let authority = require_authority(context, &secrets, ensemble)?;
     if let Some(external) = &ensemble.security.tls_secret {

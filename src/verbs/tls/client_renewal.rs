@@ -4,6 +4,10 @@ use std::collections::BTreeMap;
 
 use k8s_openapi::api::core::v1::Secret;
 
+use crate::cluster::change::secret_writes::write_secret;
+use crate::cluster::observe::client_secrets::client_secrets;
+use crate::cluster::observe::client_secrets::secret_registry;
+use crate::cluster::observe::security_state::tls_secrets;
 use crate::engine::Context;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::ensemble::Ensemble;
@@ -43,15 +47,14 @@ impl<'a> ClientRenewal<'a> {
         after: &StoredCertificates,
     ) -> Result<Self, Error> {
         let (cluster, name, ui) = (context.cluster, &ensemble.name, context.ui);
-        let registered = match cluster.secret_registry(name).await {
+        let registered = match secret_registry(cluster, name).await {
             // Without TLS for clients, there is no CA that could renew their Secrets.
             _ if after.is_quorum_only => Some(SecretRegistry::default()),
             Err(fault) if fault.is_forbidden() => None,
             other => Some(other?),
         };
-        let (clients, objects) = cluster
-            .client_secrets(&cluster.namespace, name, registered.as_ref())
-            .await;
+        let (clients, objects) =
+            client_secrets(cluster, &cluster.namespace, name, registered.as_ref()).await;
         if let Some(why) = clients.unknown_reason() {
             ui.warning(&format!(
                 "not every client Secret is examined and renewed: {why}"
@@ -151,9 +154,7 @@ impl<'a> ClientRenewal<'a> {
         if self.due.is_empty() {
             return Ok(done);
         }
-        let secrets = cluster
-            .tls_secrets(&cluster.namespace, self.ensemble)
-            .await?;
+        let secrets = tls_secrets(cluster, &cluster.namespace, self.ensemble).await?;
         let (stored, now) = (secrets.certificates(self.ensemble), cluster.api_time());
         let Some(authority) = trusted_authority(&secrets, self.ensemble, now) else {
             return Ok(done);
@@ -166,10 +167,7 @@ impl<'a> ClientRenewal<'a> {
                 client.days(),
                 renewed_trust(&stored, &client, now),
             )?;
-            match cluster
-                .write_secret(Some(existing), &files.stored_in(existing))
-                .await
-            {
+            match write_secret(cluster, Some(existing), &files.stored_in(existing)).await {
                 Ok(_) => {
                     ui.status(&step(&client).to_string());
                     done.push(step(&client));

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::cluster::observe::security_state::tls_secrets;
 use crate::engine::Context;
 use crate::engine::four_letter::require_probe_permission;
 use crate::engine::plan_output::print_view;
@@ -67,7 +68,7 @@ pub(super) async fn run(
         _ => Rotation::Certificates,
     };
     require_probe_permission(context, seen).await?;
-    let mut secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+    let mut secrets = tls_secrets(cluster, &cluster.namespace, ensemble).await?;
     let before = secrets.certificates(ensemble);
     if args.ca && before.client.retains_old_ca() {
         ui.warning(

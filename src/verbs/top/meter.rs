@@ -12,7 +12,10 @@ use tokio::time::Instant;
 
 use crate::cluster::Unreachable;
 use crate::cluster::fault::forbidden::Denied;
+use crate::cluster::observe::connected_clients::pod_with_address;
 use crate::cluster::observe::load_sampler::LoadSampler;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
+use crate::cluster::observe::third_party::admin_port::admin_port_of;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::ensemble::Observed;
@@ -57,7 +60,7 @@ impl<'a> LoadMeter<'a> {
     ) -> Self {
         let pods = seen.members.values_mut().filter_map(|it| it.pod.as_mut());
         join_all(pods.map(async |pod| {
-            pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
+            pod.admin_port = admin_port_of(context.cluster, &seen.namespace, pod).await;
         }))
         .await;
         Self {
@@ -109,7 +112,7 @@ impl<'a> LoadMeter<'a> {
         }
         if let Ok(Ok(Some(seen))) = tokio::time::timeout(
             SAMPLE_TIMEOUT,
-            Box::pin(self.context.cluster.observe_pods(&self.seen.name)),
+            Box::pin(observe_pods(self.context.cluster, &self.seen.name)),
         )
         .await
         {
@@ -180,7 +183,7 @@ impl<'a> LoadMeter<'a> {
                 .1 = Instant::now();
         }
         let mut lookups = futures::stream::iter(unnamed)
-            .map(async |it| (it, cluster.pod_with_address(it).await))
+            .map(async |it| (it, pod_with_address(cluster, it).await))
             .buffer_unordered(CONCURRENT_LOOKUPS);
         let deadline = Instant::now() + SAMPLE_TIMEOUT;
         while let Ok(Some((address, name))) =

@@ -1,5 +1,6 @@
 //! Reads the operands of `znode cp`, which name the ensemble either first or in each znode.
 
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
@@ -57,7 +58,7 @@ pub(super) async fn require_destination(
     if args.copy_to.is_none()
         && args.copy_from.starts_with("zk:")
         && let Ok(name) = value_parsers::any_ensemble(&args.name)
-        && Box::pin(context.cluster.observe_pods(&name))
+        && Box::pin(observe_pods(context.cluster, &name))
             .await?
             .is_some()
     {

@@ -8,6 +8,7 @@ use crate::archive::server_logs::unavailable;
 use crate::archive::timeline::Sequence;
 use crate::archive::timeline::Timeline;
 use crate::archive::timeline::TimelineError;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::engine::Context;
 use crate::engine::member_lookup;
 use crate::engine::plan_output::print_view;
@@ -135,7 +136,7 @@ pub(super) async fn run(context: &Context<'_>, mut args: HistoryArgs) -> Result<
             20
         };
         print_incidents(context, &args, &history, others);
-        let intent = context.cluster.intent(&args.name).await;
+        let intent = minimal_pod_observation::intent(context.cluster, &args.name).await;
         if !matches!(intent, Ok((Intent::Known(it), _)) if it.purges_by_age()) {
             ui.status("restart no server before an undo, because its start may purge these logs");
         }

@@ -6,6 +6,7 @@ use clap::ValueEnum as _;
 use futures::future::LocalBoxFuture;
 
 use crate::cluster::Cluster;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::member_lookup;
@@ -59,7 +60,7 @@ pub(crate) fn complete<'a>(
         member_lookup::resolve(&context, &mut name).await.ok()?;
         let mut client = ZnodeClient::new(
             &context,
-            cluster.observe_pods(&name).await.ok()??,
+            observe_pods(cluster, &name).await.ok()??,
             &flags,
             Workload::OneRead,
         );

@@ -3,8 +3,11 @@
 use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::core::v1::Pod;
 
+use crate::cluster::change::admission_dry_run;
 use crate::cluster::change::admission_dry_run::Admission;
+use crate::cluster::change::admission_dry_run::admission_by_controller;
 use crate::cluster::fault::admission::Rejection;
+use crate::cluster::observe::backup_schedule::schedule_cron_job;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -29,10 +32,7 @@ use crate::workflow::admission::restarted_pods::unknown;
 /// Tries the pods of an existing ensemble, with its schedule if it has one.
 pub(crate) async fn try_existing(context: &Context<'_>, seen: &Observed) -> Option<HelperTrials> {
     let ensemble = seen.ensemble()?;
-    let job = context
-        .cluster
-        .schedule_cron_job(&seen.namespace, &seen.name)
-        .await;
+    let job = schedule_cron_job(context.cluster, &seen.namespace, &seen.name).await;
     let mut trials = try_both(
         context,
         ensemble,
@@ -55,7 +55,7 @@ pub(crate) async fn try_both(
     let sample = sample_cron_job(ensemble, &context.cluster.namespace);
     let restore = async {
         match swap_pod(ensemble, "").filter(|_| !ensemble.is_ephemeral()) {
-            Some(pod) => trial(context.cluster.admission(&pod).await),
+            Some(pod) => trial(admission_dry_run::admission(context.cluster, &pod).await),
             None => PodTrial::Admitted,
         }
     };
@@ -121,7 +121,7 @@ async fn try_backup(context: &Context<'_>, ensemble: &Ensemble, job: &CronJob) -
         }
         _ => false,
     };
-    let mut admission = context.cluster.admission_by_controller(&pod, &server).await;
+    let mut admission = admission_by_controller(context.cluster, &pod, &server).await;
     // A schedule that is not yet stored has no account, so that of the servers stands in.
     if lacks_account(&admission) {
         let account = server
@@ -129,7 +129,7 @@ async fn try_backup(context: &Context<'_>, ensemble: &Ensemble, job: &CronJob) -
             .as_ref()
             .and_then(|it| it.service_account_name.clone());
         pod.spec.get_or_insert_default().service_account_name = account;
-        admission = context.cluster.admission_by_controller(&pod, &server).await;
+        admission = admission_by_controller(context.cluster, &pod, &server).await;
     }
     match (lacks_account(&admission), trial(admission)) {
         (true, PodTrial::Rejected(why)) => PodTrial::Unknown(why),

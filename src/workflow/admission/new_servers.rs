@@ -5,6 +5,9 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::core::v1::Pod;
 
 use crate::cluster::Fault;
+use crate::cluster::change::admission_dry_run;
+use crate::cluster::observe::cluster_inventory::storage_classes;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
@@ -64,10 +67,8 @@ async fn missing_objects(
     servers: &BTreeSet<ServerId>,
 ) -> Result<(Vec<Usage>, Vec<Pod>), Fault> {
     let cluster = context.cluster;
-    let found = cluster
-        .preflight(&ensemble.name, &|_| ensemble.clone())
-        .await?;
-    let classes = cluster.storage_classes().await.unwrap_or_default();
+    let found = preflight(cluster, &ensemble.name, &|_| ensemble.clone()).await?;
+    let classes = storage_classes(cluster).await.unwrap_or_default();
     let mut defaults = classes
         .into_iter()
         .filter_map(|(name, is_default)| is_default.then_some(name));
@@ -100,7 +101,10 @@ async fn missing_objects(
 
 /// Returns a pod's usage with the sidecars and defaults that admission adds, and a quota's rejection of it.
 async fn admitted_usage(context: &Context<'_>, pod: &Pod) -> (Usage, Option<String>) {
-    let fault = match context.cluster.admission(pod).await.into_result() {
+    let fault = match admission_dry_run::admission(context.cluster, pod)
+        .await
+        .into_result()
+    {
         Ok(mut admitted) => {
             // Its class is final, even in a cluster that assigns no priorities.
             let spec = admitted.spec.get_or_insert_default();

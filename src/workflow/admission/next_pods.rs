@@ -5,6 +5,10 @@ use k8s_openapi::api::core::v1::PersistentVolume;
 use k8s_openapi::api::core::v1::Pod;
 
 use crate::cluster::Fault;
+use crate::cluster::change::admission_dry_run;
+use crate::cluster::observe::placement::all_nodes;
+use crate::cluster::observe::placement::bound_volumes;
+use crate::cluster::observe::placement::first_nodes;
 use crate::engine::Context;
 use crate::engine::pod_references;
 use crate::ensemble::Ensemble;
@@ -67,7 +71,9 @@ pub(crate) async fn require_consistent(
     let Some(name) = root_container(pod) else {
         return Ok(());
     };
-    let admitted = context.cluster.admission(pod).await.into_result();
+    let admitted = admission_dry_run::admission(context.cluster, pod)
+        .await
+        .into_result();
     if admitted.is_ok_and(|it| root_container(&it).is_none()) {
         return Ok(());
     }
@@ -105,11 +111,11 @@ pub(super) async fn find_unschedulable(
     pods: &[NextPod],
 ) -> Result<Option<String>, Fault> {
     let cluster = context.cluster;
-    let (mut nodes, mut is_complete) = cluster.first_nodes().await?;
+    let (mut nodes, mut is_complete) = first_nodes(cluster).await?;
     if nodes.is_empty() {
         return Ok(None);
     }
-    let volumes = cluster.bound_volumes(seen).await.unwrap_or_default();
+    let volumes = bound_volumes(cluster, seen).await.unwrap_or_default();
     for next in pods {
         let volume = volumes
             .iter()
@@ -121,10 +127,12 @@ pub(super) async fn find_unschedulable(
             continue;
         }
         if !is_complete {
-            (nodes, is_complete) = (cluster.all_nodes().await?, true);
+            (nodes, is_complete) = (all_nodes(cluster).await?, true);
         }
         // Admission may add tolerations or lower the requests.
-        let admitted = cluster.admission(&next.pod).await.into_result();
+        let admitted = admission_dry_run::admission(cluster, &next.pod)
+            .await
+            .into_result();
         if let Some(why) = judge(admitted.as_deref().unwrap_or(&next.pod), &nodes) {
             return Ok(Some(format!(
                 "the new pod of server {} fits no present node, so the server would stay down until \

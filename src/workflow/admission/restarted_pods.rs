@@ -9,6 +9,8 @@ use k8s_openapi::api::core::v1::PodTemplateSpec;
 
 use crate::cluster::Fault;
 use crate::cluster::change::admission_dry_run::Admission;
+use crate::cluster::change::admission_dry_run::admission_by_controller;
+use crate::cluster::change::admission_dry_run::passes_policies;
 use crate::cluster::fault::admission::Rejection;
 use crate::engine::Context;
 use crate::engine::pod_references::skipped;
@@ -279,7 +281,7 @@ async fn find_objection(
         return Ok(None);
     };
     let (id, present, next) = (first.id, &first.unchanged, &first.pod);
-    let fault = match context.cluster.admission_by_controller(next, present).await {
+    let fault = match admission_by_controller(context.cluster, next, present).await {
         Admission::Admitted(admitted) => {
             return match check_heap(change, id, &admitted) {
                 None if change.templates.contains_key(&id) => {
@@ -295,7 +297,7 @@ async fn find_objection(
                 return check_quotas(context, change, usage, &limits).await;
             }
             // A webhook keeps this quota, and does not say what a stopped pod would free.
-            None if next != present && context.cluster.passes_policies(present).await => fault,
+            None if next != present && passes_policies(context.cluster, present).await => fault,
             None => return Err(fault),
         },
         Admission::NameTaken(fault) | Admission::Unknown(fault) => return Err(fault),

@@ -2,6 +2,10 @@
 //! their pods.
 
 use crate::cluster::Fault;
+use crate::cluster::change::admission_dry_run;
+use crate::cluster::observe::cluster_inventory::free_volumes;
+use crate::cluster::observe::cluster_inventory::storage_classes;
+use crate::cluster::observe::placement::all_nodes;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -26,19 +30,13 @@ pub(crate) async fn check_admission(context: &Context<'_>, found: &Preflight) ->
     warn_if_forbidden(
         context,
         "pods",
-        context
-            .cluster
-            .admit(predicted_pod_and_claim::pod(set))
-            .await,
+        admission_dry_run::admit(context.cluster, predicted_pod_and_claim::pod(set)).await,
     )?;
     if found.existing.claims.is_empty() {
         warn_if_forbidden(
             context,
             "disks",
-            context
-                .cluster
-                .admit(predicted_pod_and_claim::disk(set))
-                .await,
+            admission_dry_run::admit(context.cluster, predicted_pod_and_claim::disk(set)).await,
         )?;
     }
     check_quotas(context, found).await?;
@@ -54,12 +52,12 @@ async fn check_volumes(context: &Context<'_>, found: &Preflight) -> Result<(), E
         return Ok(());
     };
     let (cluster, class) = (context.cluster, class.as_deref());
-    let lack = match cluster.storage_classes().await {
+    let lack = match storage_classes(cluster).await {
         Ok(classes) => scheduling::storage_class_problem(class, &classes),
         Err(fault) => return warn_if_forbidden(context, "StorageClass", Err(fault)),
     };
     let Some(why) = lack else { return Ok(()) };
-    match cluster.free_volumes(class).await {
+    match free_volumes(cluster, class).await {
         Ok(free) if found.objects.stateful_sets.len() <= free => {}
         Ok(_) => {
             return Err(Error::new(Kind::Refused, why)
@@ -71,9 +69,7 @@ async fn check_volumes(context: &Context<'_>, found: &Preflight) -> Result<(), E
 }
 
 async fn check_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
-    match context
-        .cluster
-        .all_nodes()
+    match all_nodes(context.cluster)
         .await
         .map(|all| scheduling::node_problem(ensemble, &all))
     {

@@ -4,9 +4,14 @@ use k8s_openapi::api::core::v1::Secret;
 
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
+use crate::cluster::change::apply;
+use crate::cluster::change::apply::create_identity;
+use crate::cluster::change::apply::one_object::check_fence_before_apply;
 use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
+use crate::cluster::change::lease_and_fencing::has_ended;
+use crate::cluster::change::seal_copy::set_seal_copy;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::ids_and_passwords::identity_to_create;
@@ -82,7 +87,7 @@ pub(super) async fn apply_objects(
         rest = apply_servers(context.cluster, found, made, apply_options).await;
     }
     let rest = match rest {
-        Err(fault) if fault.is_stale() && context.cluster.has_ended(apply_options.held).await => {
+        Err(fault) if fault.is_stale() && has_ended(context.cluster, apply_options.held).await => {
             return Ok(None);
         }
         rest => rest.map_err(|fault| partial_creation_error(found, fault, apply_options))?,
@@ -133,7 +138,7 @@ async fn settle_seal_copy(
         return Ok(true);
     }
     if !apply_options.dry_run {
-        let removed = context.cluster.set_seal_copy(identity, false).await;
+        let removed = set_seal_copy(context.cluster, identity, false).await;
         removed.map_err(|fault| {
             let text = format!(
                 "cannot bootstrap ensemble {name}: Secret {} has the seal of the deleted ensemble",
@@ -178,20 +183,16 @@ async fn apply_dependencies(
     let mut made = Vec::new();
     // A pod that exists starts as soon as it has its configuration.
     if seal_first {
-        cluster.check_fence_before_apply(apply_options).await?;
-        made.push(cluster.seal(&found.ensemble, apply_options).await?);
+        check_fence_before_apply(cluster, apply_options).await?;
+        made.push(apply::seal(cluster, &found.ensemble, apply_options).await?);
     }
-    made.extend(
-        cluster
-            .apply(&found.ensemble, objects, versions, apply_options)
-            .await?,
-    );
+    made.extend(apply::apply(cluster, &found.ensemble, objects, versions, apply_options).await?);
     let next = made
         .last()
         .map_or(apply_options, |last| apply_options.after(last));
-    cluster.check_fence_before_apply(next).await?;
+    check_fence_before_apply(cluster, next).await?;
     if let Some(secret) = secret {
-        made.push(cluster.create_identity(&secret, apply_options).await?);
+        made.push(create_identity(cluster, &secret, apply_options).await?);
     }
     Ok(made)
 }
@@ -207,16 +208,12 @@ async fn apply_servers(
     let is_withheld = |name: &String| found.withheld.contains(name);
     let sets = &mut objects.stateful_sets;
     sets.retain(|it| !it.metadata.name.as_ref().is_some_and(is_withheld));
-    made.extend(
-        cluster
-            .apply_servers(&objects, versions, apply_options)
-            .await?,
-    );
+    made.extend(apply::apply_servers(cluster, &objects, versions, apply_options).await?);
     // Another change may have taken over during the last write.
     let next = made
         .last()
         .map_or(apply_options, |last| apply_options.after(last));
-    cluster.check_fence_before_apply(next).await?;
+    check_fence_before_apply(cluster, next).await?;
     Ok(made)
 }
 

@@ -4,6 +4,8 @@ use std::time::Duration;
 
 use crate::cluster::change::delete;
 use crate::cluster::change::delete::OwnedObject;
+use crate::cluster::change::delete::owned_objects;
+use crate::cluster::change::delete::remaining_pods;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
@@ -60,12 +62,12 @@ pub(crate) async fn discard(
     // Another command may have reused the data while the prompt was open.
     unused_objects(context, name).await?;
     for object in &objects {
-        context.cluster.remove(object, false).await?;
+        delete::remove(context.cluster, object, false).await?;
     }
     let gone = poll::until(DELETE_TIMEOUT, || async {
         // Compare UIDs, because another `create` may have created new objects meanwhile.
         let is_old = |it: &OwnedObject| objects.iter().any(|old| old.uid == it.uid);
-        let left = context.cluster.owned_objects(name).await?;
+        let left = owned_objects(context.cluster, name).await?;
         Ok::<_, Error>((!left.iter().any(is_old)).then_some(true))
     });
     gone.await.map_err(|error| explain_timeout(name, error))
@@ -89,11 +91,11 @@ async fn unused_objects(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> Result<Vec<OwnedObject>, Error> {
-    let objects = context.cluster.owned_objects(name).await?;
+    let objects = owned_objects(context.cluster, name).await?;
     let lives = |object: &OwnedObject| {
         object.kind == delete::Kind::StatefulSet || object.name == name.intent()
     };
-    if objects.iter().any(lives) || !context.cluster.remaining_pods(name).await?.is_empty() {
+    if objects.iter().any(lives) || !remaining_pods(context.cluster, name).await?.is_empty() {
         let create = command!("kubectl zk create {}", name);
         let delete = command!("kubectl zk delete {}", name);
         let text = format!("ensemble {name} exists: its data is in use");

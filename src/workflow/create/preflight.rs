@@ -9,8 +9,15 @@ use futures::stream;
 
 use crate::cluster::Fault;
 use crate::cluster::Object;
+use crate::cluster::change::admission_dry_run;
+use crate::cluster::change::admission_dry_run::admit_client_service;
+use crate::cluster::observe::access_review;
+use crate::cluster::observe::cluster_inventory::storage_classes;
+use crate::cluster::observe::placement::all_nodes;
 use crate::cluster::observe::preflight::Preflight;
 use crate::cluster::observe::preflight::network_policies::BlockingPolicies;
+use crate::cluster::observe::preflight::network_policies::blocking_policies;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::engine::cluster_defaults::with_existing_defaults;
@@ -79,7 +86,7 @@ pub(crate) async fn run_checks(
             existing,
         )
     };
-    let (found, hidden) = match context.cluster.preflight(&desired.name, &meant).await {
+    let (found, hidden) = match preflight(context.cluster, &desired.name, &meant).await {
         Ok(found) => {
             let remembered = remembered.replace(Intent::Absent);
             let kept = retained_settings::keep(context, found, &flags, &remembered);
@@ -101,7 +108,7 @@ pub(crate) async fn run_checks(
     );
     let mut checks = vec![rights, before.name(hidden).await];
     checks.extend(before.admission().await);
-    if let Err(fault) = Box::pin(context.cluster.admit_client_service(before.ensemble)).await {
+    if let Err(fault) = Box::pin(admit_client_service(context.cluster, before.ensemble)).await {
         checks.push(check_result(
             "service",
             "Kubernetes accepts the client Service",
@@ -130,7 +137,12 @@ impl PreflightChecks<'_> {
         let ask = |need: &'static Need| {
             let (right, on) = (need.right, need.group_and_resource());
             let object = first_resource_name(&self.ensemble.name, right, on);
-            async move { (need, self.context.cluster.may(right, on, object).await) }
+            async move {
+                (
+                    need,
+                    access_review::may(self.context.cluster, right, on, object).await,
+                )
+            }
         };
         let asked = stream::iter(CREATE_NEEDS.iter().filter(|it| is_needed(it)).map(ask));
         let answers: Vec<_> = asked.buffered(CONCURRENT_REVIEWS).collect().await;
@@ -208,9 +220,7 @@ impl PreflightChecks<'_> {
         let Some(object) = object else {
             return Ok(());
         };
-        self.context
-            .cluster
-            .admission(&object)
+        admission_dry_run::admission(self.context.cluster, &object)
             .await
             .into_result()
             .map(drop)
@@ -257,10 +267,7 @@ impl PreflightChecks<'_> {
             Storage::Claim { class, .. } => class.as_deref(),
             Storage::Ephemeral => None,
         };
-        let what = match self
-            .context
-            .cluster
-            .storage_classes()
+        let what = match storage_classes(self.context.cluster)
             .await
             .map(|all| scheduling::storage_class_problem(class, &all))
         {
@@ -274,7 +281,7 @@ impl PreflightChecks<'_> {
     /// Only warns, because an autoscaler may add nodes. Ignores the nodes' current workloads.
     async fn nodes(&self) -> PreflightCheck {
         let (id, fine) = ("nodes", "there are nodes for all servers");
-        let nodes = match self.context.cluster.all_nodes().await {
+        let nodes = match all_nodes(self.context.cluster).await {
             Ok(nodes) => nodes,
             Err(fault) => return check_result(id, fine, Err(fault)),
         };
@@ -303,7 +310,7 @@ impl PreflightChecks<'_> {
         let BlockingPolicies {
             ingress: inwards,
             egress: outwards,
-        } = match self.context.cluster.blocking_policies(&objects).await {
+        } = match blocking_policies(self.context.cluster, &objects).await {
             Ok(barriers) => barriers,
             Err(fault) => return check_result(id, fine, Err(fault)),
         };

@@ -1,6 +1,7 @@
 //! Keeps `create` from founding an empty ensemble unnoticed beside the volumes of an earlier one.
 
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::persistent_volumes::server_volumes;
 use crate::engine::Context;
 use crate::engine::pod_references::skipped;
 use crate::ensemble::Ensemble;
@@ -19,7 +20,7 @@ pub(super) async fn check(
     dry_run: DryRun,
 ) -> Result<(), Error> {
     let (name, namespace) = (&ensemble.name, &context.cluster.namespace);
-    let volumes = match context.cluster.server_volumes(namespace, name).await {
+    let volumes = match server_volumes(context.cluster, namespace, name).await {
         Err(fault) if cannot_list_volumes(&fault) => {
             context.ui.warning(&skipped("retained volumes", &fault));
             return Ok(());

@@ -2,11 +2,18 @@
 
 use std::cell::RefCell;
 
+use crate::cluster::change::admission_dry_run::admit_client_service;
+use crate::cluster::change::apply;
+use crate::cluster::change::apply::apply_servers;
+use crate::cluster::change::apply::create_intent;
 use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::lease_and_fencing;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::change::lease_and_fencing::annotation;
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
+use crate::cluster::observe::preflight;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_existing_defaults;
@@ -79,7 +86,7 @@ pub(super) async fn check(
         Box::pin(released_volumes::check(context, ensemble, options.dry_run)).await?;
     }
     if !exists {
-        Box::pin(context.cluster.admit_client_service(ensemble)).await?;
+        Box::pin(admit_client_service(context.cluster, ensemble)).await?;
     }
     Ok(Some(Checked {
         begin,
@@ -98,7 +105,7 @@ pub(super) async fn rehearse(
         return Ok(Vec::new());
     }
     let intent = &found.objects.intent;
-    let made = context.cluster.create_intent(intent, apply_options).await?;
+    let made = create_intent(context.cluster, intent, apply_options).await?;
     check_admission(context, found).await?;
     Ok(vec![made])
 }
@@ -113,7 +120,7 @@ pub(super) async fn reserve(
     let (found, goal) = (&checked.found, ChangeGoal::of(Operation::Create));
     // With an intent, a rerun would no longer conclude from a replaced disk that it must seal.
     if checked.begin.seal_first && !found.existing.is_bootstrapped() {
-        context.cluster.seal(&found.ensemble, apply_options).await?;
+        apply::seal(context.cluster, &found.ensemble, apply_options).await?;
     }
     let announced = found.existing.change.as_ref();
     let change = announcement_for(context, &goal, &checked.resolution, announced).await?;
@@ -203,7 +210,7 @@ async fn announce(
     let (cluster, name) = (context.cluster, &found.ensemble.name);
     if exists(found) {
         let announced = found.existing.change.as_ref();
-        return match cluster.announce(name, announced, Some(change)).await {
+        return match lease_and_fencing::announce(cluster, name, announced, Some(change)).await {
             Ok(Written::Done) => Ok(Some(Vec::new())),
             Ok(Written::Stale) => Ok(None),
             Err(fault) if fault.is_not_found() => Ok(None),
@@ -212,7 +219,7 @@ async fn announce(
     }
     validate_pod_template(context, found, apply_options).await?;
     let intent = config_maps::with_announcement(found.objects.intent.clone(), &annotation(change));
-    match cluster.create_intent(&intent, apply_options).await {
+    match create_intent(cluster, &intent, apply_options).await {
         Ok(made) => Ok(Some(vec![made])),
         Err(fault) if fault.is_already_exists() => Ok(None),
         Err(fault) => Err(fault.into()),
@@ -234,7 +241,7 @@ async fn validate_pod_template(
         ..apply_options
     };
     let (objects, versions) = (&found.objects, &found.versions);
-    match context.cluster.apply_servers(objects, versions, dry).await {
+    match apply_servers(context.cluster, objects, versions, dry).await {
         Err(fault) if !fault.is_transient() => Err(fault.into()),
         _ => Ok(()),
     }
@@ -286,7 +293,7 @@ async fn preflight(
             let desired = with_existing_defaults(desired, options.omitted, existing);
             start_resume_or_refuse::effective_ensemble(&desired, options.name_only, existing)
         };
-        let mut found = context.cluster.preflight(&desired.name, &meant).await?;
+        let mut found = preflight::preflight(context.cluster, &desired.name, &meant).await?;
         if *remembered.borrow() == Intent::Absent {
             found = Box::pin(with_running_quorum_tls(context, found)).await?;
         }
@@ -335,7 +342,7 @@ async fn with_running_quorum_tls(
         return Ok(found);
     }
     let (cluster, name) = (context.cluster, &found.ensemble.name);
-    let seen = cluster.observe_pods(name).await?;
+    let seen = observe_pods(cluster, name).await?;
     let members = seen.iter().flat_map(|it| it.members.values());
     let running = members
         .filter_map(|it| Some(it.pod.as_ref()?.security.quorum_tls))
@@ -344,7 +351,7 @@ async fn with_running_quorum_tls(
     match running {
         Some(stage) if stage != ensemble.security.quorum_tls && !ensemble.security.tls.is_on() => {
             ensemble.security.quorum_tls = stage;
-            Ok(cluster.preflight(name, &|_| ensemble.clone()).await?)
+            Ok(preflight::preflight(cluster, name, &|_| ensemble.clone()).await?)
         }
         _ => Ok(found),
     }

@@ -1,5 +1,6 @@
 //! Safety checks of `create` for a first disk that holds a restored backup.
 
+use crate::cluster::change::disk_annotations;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
@@ -35,7 +36,7 @@ pub(super) async fn require_restored_uuid(
     options: &CreateOptions,
 ) -> Result<(), Error> {
     match &options.restored {
-        Some(uuid) if *uuid != context.cluster.uuid(name).await? => {
+        Some(uuid) if *uuid != disk_annotations::uuid(context.cluster, name).await? => {
             Err(replaced_error_with_hint(name))
         }
         _ => Ok(()),

@@ -1,5 +1,6 @@
 //! Checks whether `create` may resume after other commands have held the change lease.
 
+use crate::cluster::observe::observe;
 use crate::cluster::observe::preflight::Preflight;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -16,11 +17,7 @@ pub(super) async fn require_sealed_and_idle(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> Result<(), Error> {
-    match context
-        .cluster
-        .observe(name, ProbeOptions::nobody())
-        .await?
-    {
+    match observe(context.cluster, name, ProbeOptions::nobody()).await? {
         Some(seen) if seen.change.is_none() && seen.sealed.is(&true) => Ok(()),
         _ => Err(preempted_error(context, name, "create").await),
     }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::core::v1::ConfigMap;
 
 use crate::cluster::observe::preflight::Preflight;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::diff::Naming;
@@ -40,7 +41,7 @@ pub(super) async fn keep(
     let merged = flags.over_retained(&found.ensemble, retained);
     if found.existing.intent != Intent::Absent {
         if merged.is_ok_and(|it| it == **retained) && has_kept_settings(context, retained).await? {
-            return Ok(cluster.preflight(name, &|_| (**retained).clone()).await?);
+            return Ok(preflight(cluster, name, &|_| (**retained).clone()).await?);
         }
         return Ok(found);
     }
@@ -58,7 +59,7 @@ pub(super) async fn keep(
         "keeping the deleted ensemble's settings that the flags omit: {}",
         differing_fields(&found.ensemble, &merged)
     ));
-    let mut found = cluster.preflight(name, &|_| merged.clone()).await?;
+    let mut found = preflight(cluster, name, &|_| merged.clone()).await?;
     let annotations = found
         .objects
         .intent

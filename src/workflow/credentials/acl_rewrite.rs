@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::LoginPolicy;
+use crate::cluster::server::logins::superuser_login;
 use crate::engine::Context;
 use crate::engine::client_session::describe_session_error;
 use crate::engine::client_session::open_any_session;
@@ -40,10 +41,7 @@ pub(crate) async fn superuser_session(
     seen: &Observed,
 ) -> Result<ServerSession, Error> {
     let name = &seen.name;
-    let login = context
-        .cluster
-        .superuser_login(name, LoginPolicy::Required)
-        .await?;
+    let login = superuser_login(context.cluster, name, LoginPolicy::Required).await?;
     let mut session = open_any_session(context, seen, &login, REQUEST_TIMEOUT).await?;
     session
         .sync("/")

@@ -2,6 +2,8 @@
 
 use k8s_openapi::api::core::v1::Secret;
 
+use crate::cluster::change::update::previous_intent;
+use crate::cluster::observe::observe;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -40,18 +42,13 @@ pub(super) async fn check(context: &Context<'_>, ensemble: &Ensemble) -> Result<
 /// Whether the servers already present this Secret, and `wanted` neither raises the TLS mode nor
 /// requires another login. A rejected certificate must not block such an unrelated change.
 async fn adds_no_risk(context: &Context<'_>, wanted: &Ensemble) -> bool {
-    let Ok(Some(seen)) = context
-        .cluster
-        .observe(&wanted.name, ProbeOptions::nobody())
-        .await
+    let Ok(Some(seen)) = observe(context.cluster, &wanted.name, ProbeOptions::nobody()).await
     else {
         return false;
     };
     // The intent of an unfinished update is not in effect yet.
     let effective = if seen.updating {
-        context
-            .cluster
-            .previous_intent(&wanted.name)
+        previous_intent(context.cluster, &wanted.name)
             .await
             .ok()
             .flatten()

@@ -3,7 +3,14 @@
 use std::cell::RefCell;
 use std::time::Duration;
 
+use crate::cluster::change::secret_writes::refresh_secret_volumes;
+use crate::cluster::change::secret_writes::write_secret;
+use crate::cluster::observe::handshakes::handshakes;
+use crate::cluster::observe::handshakes::rejecting_server;
+use crate::cluster::observe::observe;
 use crate::cluster::observe::security_state::TlsSecrets;
+use crate::cluster::observe::security_state::tls_secrets;
+use crate::cluster::server::logins::key_pair;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::driver::control_loop::Decision;
@@ -131,7 +138,7 @@ impl CertificateReconciler<'_> {
         let context = self.run.context;
         let before = self.refreshed_after.replace(self.done.len());
         if before != Some(self.done.len())
-            && let Err(fault) = context.cluster.refresh_secret_volumes(seen).await
+            && let Err(fault) = refresh_secret_volumes(context.cluster, seen).await
             && fault.is_forbidden()
             && before.is_none()
         {
@@ -171,14 +178,12 @@ impl CertificateReconciler<'_> {
         let context = self.run.context;
         for &domain in self.run.ensemble.security.domains() {
             let name = domain.server_secret(&seen.name);
-            let identity = match context.cluster.key_pair(&seen.namespace, &name).await {
+            let identity = match key_pair(context.cluster, &seen.namespace, &name).await {
                 Err(fault) if fault.is_transient() => return Ok(self.wait(fault.to_string())),
                 identity => identity?,
             };
-            if let Some((id, why)) = context
-                .cluster
-                .rejecting_server(seen, domain, &identity)
-                .await
+            if let Some((id, why)) =
+                rejecting_server(context.cluster, seen, domain, &identity).await
             {
                 return Ok(self.wait(format!(
                     "server {id} does not accept the certificate in Secret {name} ({why}); check \
@@ -215,8 +220,8 @@ impl Reconciler for CertificateReconciler<'_> {
         } = *self.run;
         let cluster = context.cluster;
         let observed = futures::try_join!(
-            cluster.tls_secrets(&cluster.namespace, ensemble),
-            Box::pin(cluster.observe(&ensemble.name, ProbeOptions::nobody()))
+            tls_secrets(cluster, &cluster.namespace, ensemble),
+            Box::pin(observe(cluster, &ensemble.name, ProbeOptions::nobody()))
         );
         let (secrets, seen) = match observed {
             Err(fault) if fault.is_transient() => return Ok(self.wait(fault.to_string())),
@@ -225,7 +230,7 @@ impl Reconciler for CertificateReconciler<'_> {
         let seen = seen.ok_or_else(|| deleted_error(&ensemble.name))?;
         let stored = &secrets.certificates(ensemble);
         let handshakes = if waits {
-            cluster.handshakes(&seen).await
+            handshakes(cluster, &seen).await
         } else {
             Handshakes::new()
         };
@@ -296,10 +301,7 @@ impl Reconciler for CertificateReconciler<'_> {
     ) -> Result<StepOutcome, Error> {
         let cluster = self.run.context.cluster;
         let (name, secret) = secret_after(step, self.run.ensemble, &secrets, cluster.api_time())?;
-        match cluster
-            .write_secret(secrets.by_name.get(&name), &secret)
-            .await
-        {
+        match write_secret(cluster, secrets.by_name.get(&name), &secret).await {
             Ok(_) => {
                 self.done.push(step);
                 Ok(StepOutcome::Done)

@@ -7,7 +7,12 @@ use std::time::Duration;
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Secret;
 
+use crate::cluster::change::secret_writes::register_secrets;
+use crate::cluster::change::secret_writes::write_secret;
+use crate::cluster::observe::security_state;
 use crate::cluster::observe::security_state::TlsSecrets;
+use crate::cluster::observe::security_state::registered_secrets;
+use crate::cluster::observe::security_state::tls_secrets;
 use crate::engine::Context;
 use crate::engine::ids_and_passwords::new_password;
 use crate::engine::quorum_wait::missing_identity_error;
@@ -65,8 +70,10 @@ async fn check_names(
     }
     let (cluster, name) = (context.cluster, &ensemble.name);
     let new =
-        &identity_secret::required_secrets(ensemble) - &cluster.registered_secrets(name).await?;
-    for (secret_name, secret) in cluster.secrets(&cluster.namespace, &new - reused).await? {
+        &identity_secret::required_secrets(ensemble) - &registered_secrets(cluster, name).await?;
+    for (secret_name, secret) in
+        security_state::secrets(cluster, &cluster.namespace, &new - reused).await?
+    {
         let is_login = credential_secrets::text(&secret, USERNAME)
             .is_some_and(|it| name.user_secret(it) == secret_name);
         if !is_login && !object_facts::is_ours(&secret.metadata, name) {
@@ -96,7 +103,7 @@ pub(crate) async fn ensure_certificates(
     }
     // The quorum's certificate has no names and is never due, so the servers are rarely of interest.
     if !security.tls.is_on() {
-        let mut secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+        let mut secrets = tls_secrets(cluster, &cluster.namespace, ensemble).await?;
         let now = cluster.api_time();
         if certificate_rotation::simulate(ensemble, &mut secrets, Rotation::Nothing, now)?
             .is_empty()
@@ -130,7 +137,7 @@ async fn create_quorum_secrets(context: &Context<'_>, ensemble: &Ensemble) -> Re
     )?;
     let names = TrustDomain::secrets(&[TrustDomain::Quorum], &ensemble.name);
     for secret in names.filter_map(|it| secrets.by_name.get(&it)) {
-        match cluster.write_secret(None, secret).await {
+        match write_secret(cluster, None, secret).await {
             Err(fault) if fault.is_already_exists() || fault.is_transient() => break,
             written => drop(written?),
         }
@@ -151,10 +158,11 @@ pub(crate) async fn ensure(
     let logins = async {
         check_names(context, ensemble, &BTreeSet::new()).await?;
         let (cluster, required) = (context.cluster, identity_secret::required_secrets(ensemble));
-        cluster
-            .register_secrets(&ensemble.name, |names| names.extend(required.clone()))
-            .await
-            .map_err(|fault| missing_identity_error(&ensemble.name, fault))?;
+        register_secrets(cluster, &ensemble.name, |names| {
+            names.extend(required.clone());
+        })
+        .await
+        .map_err(|fault| missing_identity_error(&ensemble.name, fault))?;
         for (user, revision) in ensemble
             .security
             .sasl_users
@@ -167,7 +175,7 @@ pub(crate) async fn ensure(
                 continue;
             }
             let secret = credential_secrets::user(ensemble, user, &new_password()?, *revision);
-            match cluster.write_secret(existing.as_ref(), &secret).await {
+            match write_secret(cluster, existing.as_ref(), &secret).await {
                 Err(fault) if !fault.is_already_exists() => return Err(fault.into()),
                 _ if user == PLUGIN_USER => {}
                 _ => context.ui.warning(&format!(
@@ -243,7 +251,7 @@ pub(crate) async fn with_current_users(
         .sasl_users
         .entry(PLUGIN_USER.to_owned())
         .or_insert(0);
-    let mut found = match context.cluster.users(&desired).await {
+    let mut found = match security_state::users(context.cluster, &desired).await {
         Err(fault) if fault.is_forbidden() && current.security.has_sasl() => return Ok(desired),
         found => found.map_err(|it| with_tls_role(&desired)(it.into()))?,
     };

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::collections::VecDeque;
 
+use crate::cluster::observe::security_state::registered_secrets;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::ensemble::Chroot;
@@ -134,7 +135,7 @@ pub(crate) async fn keep_all_occupied(
     seen: &Observed,
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
-    let secrets = context.cluster.registered_secrets(&seen.name).await?;
+    let secrets = registered_secrets(context.cluster, &seen.name).await?;
     let names = secrets.iter().filter_map(|it| seen.name.user_of_secret(it));
     let mut users: BTreeMap<String, Vec<Chroot>> = names.map(|it| (it, Vec::new())).collect();
     if users.is_empty() {

@@ -7,6 +7,10 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use crate::cluster::observe::connected_clients::ListingError;
+use crate::cluster::observe::connected_clients::certificate_logins;
+use crate::cluster::observe::connected_clients::client_connections;
+use crate::cluster::observe::connected_clients::sasl_sessions;
+use crate::cluster::observe::logs::log_beginning;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::ensemble::Ensemble;
@@ -97,7 +101,7 @@ async fn list_once(
             && restrictions
                 .iter()
                 .all(|it| *it == Restriction::OtherCertificate);
-        let connections = match context.cluster.client_connections(pod).await {
+        let connections = match client_connections(context.cluster, pod).await {
             Ok(connections) => connections,
             Err(_) if route.is_forced() => continue,
             Err(why) if only_warns || is_permanent(&why, transition.running.get(&server)) => {
@@ -127,10 +131,10 @@ async fn list_once(
         if (pod.security.has_sasl || pod.security.has_own_jaas)
             && restrictions.iter().any(|it| it.depends_on_sasl())
         {
-            let found = context.cluster.sasl_sessions(pod).await;
+            let found = sasl_sessions(context.cluster, pod).await;
             is_complete = is_conclusive(&log_lines::SASL_LOGIN, found.is_some());
             logins = found.unwrap_or_default();
-            beginning = context.cluster.log_beginning(pod).await;
+            beginning = log_beginning(context.cluster, pod).await;
         }
         let others = connections
             .iter()
@@ -148,10 +152,10 @@ async fn list_once(
         }) && !secure.is_empty()
             && !route.is_undo()
         {
-            let found = context.cluster.certificate_logins(&seen.name, pod).await;
+            let found = certificate_logins(context.cluster, &seen.name, pod).await;
             if is_conclusive(&log_lines::CERTIFICATE_LOGIN, found.is_some()) {
                 anonymous = without_certificate(&secure, &found.unwrap_or_default());
-                beginning = context.cluster.log_beginning(pod).await;
+                beginning = log_beginning(context.cluster, pod).await;
             }
         }
         clients.extend(others.map(|connection| {

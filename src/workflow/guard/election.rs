@@ -7,6 +7,8 @@ use std::time::Duration;
 
 use futures::future::join_all;
 
+use crate::cluster::observe::connected_clients::client_connections;
+use crate::cluster::observe::connected_clients::describe_client;
 use crate::engine::Context;
 use crate::engine::detailed_inspection::add_timings;
 use crate::ensemble::Observed;
@@ -53,7 +55,7 @@ async fn short_sessions(context: &Context<'_>, seen: &Observed, pause: Duration)
     let pods = seen
         .serving()
         .filter_map(|(it, _)| Some((it.id, it.pod.as_ref()?)));
-    let lists = join_all(pods.map(async |(id, pod)| (id, cluster.client_connections(pod).await)));
+    let lists = join_all(pods.map(async |(id, pod)| (id, client_connections(cluster, pod).await)));
     let mut warnings = Vec::new();
     let mut sessions: BTreeMap<(IpAddr, Duration), usize> = BTreeMap::new();
     for (id, list) in lists.await {
@@ -72,7 +74,7 @@ async fn short_sessions(context: &Context<'_>, seen: &Observed, pause: Duration)
     clients.sort_by_key(|(_, number)| Reverse(*number));
     let mut names = Vec::new();
     for ((address, timeout), number) in clients.iter().take(EXAMPLES) {
-        let client = cluster.describe_client(*address).await;
+        let client = describe_client(cluster, *address).await;
         names.push(format!(
             "{number} of {client} with {} s",
             timeout.as_secs_f64()

@@ -4,7 +4,12 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::slice;
 
+use crate::cluster::observe::data_comparison::compare_data;
+use crate::cluster::observe::failure_causes::rejected_secrets::add_rejected_secrets;
+use crate::cluster::observe::identity_secret;
+use crate::cluster::observe::preflight::network_policies::add_policies;
 use crate::cluster::observe::user_logins::Logins;
+use crate::cluster::observe::user_logins::add_users;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -85,17 +90,16 @@ pub(super) async fn observe(
 ) -> Observed {
     let cluster = context.cluster;
     if change.starts_pods() {
-        cluster
-            .identity(&seen.namespace, &seen.name)
+        identity_secret::identity(cluster, &seen.namespace, &seen.name)
             .await
             .add_to(&mut seen);
         if let Ok(policies) = cluster.list_all().await {
-            Box::pin(cluster.add_policies(slice::from_mut(&mut seen), policies)).await;
+            Box::pin(add_policies(cluster, slice::from_mut(&mut seen), policies)).await;
         }
         if seen.ensemble().is_some_and(|it| it.security.has_sasl()) {
-            Box::pin(cluster.add_users(&mut seen, Logins::InDoubt)).await;
+            Box::pin(add_users(cluster, &mut seen, Logins::InDoubt)).await;
         }
-        Box::pin(cluster.add_rejected_secrets(&mut seen, true)).await;
+        Box::pin(add_rejected_secrets(cluster, &mut seen, true)).await;
         if change.wanted.is_some() || change.adds_servers {
             Box::pin(omit_reissued(context, &mut seen, reissued)).await;
         }
@@ -104,7 +108,7 @@ pub(super) async fn observe(
         let with_digests =
             change.removes_servers || !change.erased.is_empty() || change.goal.verb.reseeds_data();
         seen.inspection.data =
-            Fact::Known(Box::pin(cluster.compare_data(&seen, with_digests)).await);
+            Fact::Known(Box::pin(compare_data(cluster, &seen, with_digests)).await);
     }
     seen
 }

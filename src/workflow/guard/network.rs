@@ -3,6 +3,9 @@
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
+use crate::cluster::observe::connected_clients::client_connections;
+use crate::cluster::observe::connected_clients::client_pod;
+use crate::cluster::observe::preflight::network_policies::current_policies;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -57,7 +60,7 @@ pub(crate) async fn policy_can_return(
 ) -> bool {
     let (cluster, objects) = (context.cluster, manifest::build(current));
     // Beside other policies that select all servers, one more can only admit more.
-    let is_additive = match cluster.current_policies(current).await {
+    let is_additive = match current_policies(cluster, current).await {
         Ok((_, ingress)) => !ingress.isolating.is_empty() && !ingress.is_uneven,
         Err(_) => current.network_policy_mode == Some(PolicyMode::Isolated),
     };
@@ -70,7 +73,7 @@ pub(crate) async fn policy_can_return(
         .values()
         .filter(|it| it.answer().is_some() || it.is_state_unknown());
     for pod in alive.filter_map(|it| it.pod.as_ref()) {
-        let Ok(connections) = cluster.client_connections(pod).await else {
+        let Ok(connections) = client_connections(cluster, pod).await else {
             return false;
         };
         sources.extend(connections.iter().map(|it| (it.address, it.uses_tls_port)));
@@ -88,7 +91,7 @@ pub(crate) async fn policy_can_return(
 }
 
 async fn peer(context: &Context<'_>, address: IpAddr, uses_tls_port: bool) -> Peer {
-    let pod = context.cluster.client_pod(address).await;
+    let pod = client_pod(context.cluster, address).await;
     Peer {
         address,
         pod: pod.map_or(Fact::Unknown, Fact::Known),

@@ -9,8 +9,12 @@ use jiff::Timestamp;
 use crate::archive::capture::BackupCapture;
 use crate::archive::input_source::BackupSource;
 use crate::archive::reader;
+use crate::cluster::observe::observe;
+use crate::cluster::observe::observe_any;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::logins::Login;
+use crate::cluster::server::logins::quorum_certificate;
+use crate::cluster::server::logins::with_required_login;
 use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -114,7 +118,7 @@ pub(super) async fn examine_source(
     for name in [name, &transition.wanted.name] {
         if transition.lowers_any(&[Setting::Memory, Setting::InitLimit])
             && load.heap_bytes == 0
-            && let Ok(Some(seen)) = Box::pin(context.cluster.observe_any(name, probes)).await
+            && let Ok(Some(seen)) = Box::pin(observe_any(context.cluster, name, probes)).await
         {
             let served = sizing::profile(&seen);
             (load.heap_bytes, load.snapshot_time) = (served.heap_bytes, served.snapshot_time);
@@ -130,8 +134,8 @@ async fn of_leader(
     seen: &Observed,
 ) -> Result<(DataProfile, Option<u64>), Error> {
     let (cluster, pod) = (context.cluster, Box::pin(leader(context, seen)).await?);
-    cluster.quorum_certificate(&pod.security).await?;
-    let login = cluster.with_required_login(Login::default(), &seen.namespace, &pod.security);
+    quorum_certificate(cluster, &pod.security).await?;
+    let login = with_required_login(cluster, Login::default(), &seen.namespace, &pod.security);
     login.await?;
     let transaction = largest_proposal(context, &pod).await;
     Ok((Box::pin(copy(context, &seen.name)).await?, transaction))
@@ -197,7 +201,7 @@ async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Pod, Error> {
         .status("waiting for a leader, to examine its data");
     let timeout = ELECTION_TIMEOUT + seconds(seen.allowance().snapshot);
     let elected = poll::within(timeout, || async {
-        let now = context.cluster.observe(&seen.name, ProbeOptions::default());
+        let now = observe(context.cluster, &seen.name, ProbeOptions::default());
         Ok::<_, Error>(Box::pin(now).await?.as_ref().and_then(pod))
     });
     elected.await.map_err(|error| match error.kind {

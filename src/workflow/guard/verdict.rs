@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
+use crate::cluster::observe::connected_clients::describe_client;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::data_profile::DataProfile;
@@ -225,7 +226,7 @@ impl Verdict<'_> {
         let mut cut_off: BTreeSet<IpAddr> = BTreeSet::new();
         for (impact, address) in &review.clients {
             let (Impact::CutOff(why) | Impact::Unknown(why) | Impact::Possible(why)) = impact;
-            let client = self.context.cluster.describe_client(*address).await;
+            let client = describe_client(self.context.cluster, *address).await;
             self.context.ui.warning(&format!("{client} {why}"));
             cut_off.extend(matches!(impact, Impact::CutOff(_)).then_some(*address));
         }

@@ -4,6 +4,8 @@ use std::net::IpAddr;
 
 use futures::future::join_all;
 
+use crate::cluster::observe::connected_clients::client_connections;
+use crate::cluster::observe::connected_clients::pod_with_address;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::formatting::count;
@@ -35,7 +37,7 @@ pub(super) async fn check(
     for crowd in &crowds {
         let subject = match crowd.address {
             None => "the clients have".to_owned(),
-            Some(address) => match context.cluster.pod_with_address(address).await {
+            Some(address) => match pod_with_address(context.cluster, address).await {
                 Some(pod) => format!("pod {pod} ({address}) has"),
                 None => format!("client {address} has"),
             },
@@ -81,7 +83,7 @@ async fn list(context: &Context<'_>, seen: &Observed) -> Vec<(IpAddr, bool)> {
             .pod
             .as_ref()
             .filter(|it| it.ready || member.answer().is_some())?;
-        let listed = context.cluster.client_connections(pod).await;
+        let listed = client_connections(context.cluster, pod).await;
         if let Err(why) = &listed {
             context.ui.warning(&format!(
                 "the clients of server {} are unknown: {why}",

@@ -3,7 +3,10 @@
 use std::cell::RefCell;
 
 use crate::cluster::change::compare::CompareMethod;
+use crate::cluster::change::compare::compare;
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::change::write_desired_state::end_update;
+use crate::cluster::observe::observe;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::deleted_error;
@@ -27,9 +30,7 @@ pub(super) async fn record_completion(
     seen: &mut Observed,
 ) -> Result<(), Error> {
     let force = options.force_conflicts;
-    let compared = context
-        .cluster
-        .compare(desired, CompareMethod::DryRun { force });
+    let compared = compare(context.cluster, desired, CompareMethod::DryRun { force });
     let compared = Box::pin(compared).await?;
     if compared.iter().any(|it| it.template.is_some()) {
         return Err(external_edit_error(options));
@@ -40,7 +41,7 @@ pub(super) async fn record_completion(
     let (looked, last_fault) = (RefCell::new(seen.clone()), LastTransientFault::default());
     let ended = poll::until(options.how.timeout, || async {
         let last = looked.borrow().clone();
-        let set = last_fault.record(context.cluster.end_update(&last, desired).await.map(Some))?;
+        let set = last_fault.record(end_update(context.cluster, &last, desired).await.map(Some))?;
         if set == Some(Written::Stale) {
             looked.replace(observe_unchanged(context, options, desired).await?);
         }
@@ -63,9 +64,7 @@ async fn observe_unchanged(
     options: &UpdateOptions,
     desired: &Ensemble,
 ) -> Result<Observed, Error> {
-    let now = context
-        .cluster
-        .observe(&options.name, ProbeOptions::default());
+    let now = observe(context.cluster, &options.name, ProbeOptions::default());
     let now = Box::pin(now).await?;
     let now = now.ok_or_else(|| deleted_error(&options.name))?;
     if now.ensemble() == Some(desired) {

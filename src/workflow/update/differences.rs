@@ -5,6 +5,10 @@ use std::collections::BTreeSet;
 use crate::cluster::Fault;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
+use crate::cluster::change::compare::compare;
+use crate::cluster::change::compare::is_revision_of;
+use crate::cluster::change::disk_move::disks_to_replace;
+use crate::cluster::change::update::undersized_disks;
 use crate::engine::Context;
 use crate::engine::plan_output::naming;
 use crate::ensemble::Ensemble;
@@ -40,9 +44,7 @@ pub(super) async fn changes(
     let intent = current.unwrap_or_default();
     let all = &seen.with_surplus_servers(desired);
     let force = options.force_conflicts;
-    let compared = context
-        .cluster
-        .compare(all, CompareMethod::DryRun { force });
+    let compared = compare(context.cluster, all, CompareMethod::DryRun { force });
     let compared = Box::pin(compared).await?;
     if let Some(set) = compared.iter().find(|it| it.loses_fields && !force) {
         let text = format!(
@@ -61,7 +63,7 @@ pub(super) async fn changes(
         let pod = seen.members.get(id).and_then(|it| it.pod.as_ref());
         let revision = pod.and_then(|pod| pod.revision.as_deref());
         let known = match revision {
-            Some(revision) => context.cluster.is_revision_of(revision, template).await?,
+            Some(revision) => is_revision_of(context.cluster, revision, template).await?,
             None => false,
         };
         if known { &mut same } else { &mut templates }.insert(*id);
@@ -74,7 +76,7 @@ pub(super) async fn changes(
     // The old disks of an unfinished move are left to the command that continues it.
     let is_paused = seen.is_moving_disks() && !options.replace_disks;
     let unmoved = match seen.ensemble().filter(|_| is_paused) {
-        Some(current) => Box::pin(context.cluster.disks_to_replace(current)).await?,
+        Some(current) => Box::pin(disks_to_replace(context.cluster, current)).await?,
         None => Vec::new(),
     };
     let is_kept = |id| !old_disks.contains_key(&id) && unmoved.iter().all(|(it, _)| *it != id);
@@ -108,10 +110,7 @@ async fn disks_to_grow(
     let Some(size) = desired.disk_size() else {
         return Ok(None);
     };
-    let small = context
-        .cluster
-        .undersized_disks(desired, size, is_kept)
-        .await;
+    let small = undersized_disks(context.cluster, desired, size, is_kept).await;
     let small = small.map_err(|fault| resize_error(fault, size))?;
     Ok((!small.is_empty()).then(|| (small, size.to_string())))
 }

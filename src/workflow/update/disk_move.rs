@@ -3,10 +3,18 @@
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 
+use crate::cluster::change::admission_dry_run::default_storage_class;
 use crate::cluster::change::disk_move::class_of;
+use crate::cluster::change::disk_move::compare_disks;
+use crate::cluster::change::disk_move::create_marker;
+use crate::cluster::change::disk_move::disks_to_replace;
 use crate::cluster::change::disk_move::is_larger;
+use crate::cluster::change::disk_move::remove_marker;
+use crate::cluster::change::lease_and_fencing;
 use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::trials::is_trial_gone;
 use crate::cluster::change::update::requested_quantity;
+use crate::cluster::observe::observe;
 use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -92,7 +100,7 @@ pub(super) async fn with_named_class(
         } = &mut named.storage
     {
         require_permissions(context, desired, &[DISK_MOVE_NEEDS], role(context)).await?;
-        let default = context.cluster.default_storage_class(desired).await?;
+        let default = default_storage_class(context.cluster, desired).await?;
         let default = default.ok_or_else(|| {
             refusal(&desired.name, "the cluster has no default StorageClass")
                 .hint(text!("name a class with {}", STORAGE_CLASS))
@@ -130,7 +138,7 @@ impl<'a> DiskMove<'a> {
     ) -> Result<Self, Error> {
         // The lease of an unfinished adoption refuses the update.
         let old = if options.replace_disks && seen.unfinished_adoption().is_none() {
-            context.cluster.disks_to_replace(desired).await?
+            disks_to_replace(context.cluster, desired).await?
         } else {
             Vec::new()
         };
@@ -173,13 +181,13 @@ impl<'a> DiskMove<'a> {
         self.warn_of_retained_disks(seen);
         // Another trial counts against the quotas, but its command may still be running.
         let confirms_first = !options.how.is_dry_run()
-            && !context
-                .cluster
-                .is_trial_gone(&options.name)
+            && !is_trial_gone(context.cluster, &options.name)
                 .await
                 .unwrap_or(false);
         if confirms_first {
-            if let Some(change) = context.cluster.announced(&options.name).await? {
+            if let Some(change) =
+                lease_and_fencing::announced(context.cluster, &options.name).await?
+            {
                 require_turn(&change, context.cluster.lease_mode, context.cluster.now())?;
             }
             self.confirm(steps)?;
@@ -217,7 +225,7 @@ impl<'a> DiskMove<'a> {
         .await?;
         self.check_shrink(seen)?;
         self.check_fit(seen).await?;
-        if self.context.cluster.is_trial_gone(&seen.name).await? {
+        if is_trial_gone(self.context.cluster, &seen.name).await? {
             let usage: Vec<_> = self.old.iter().map(|(_, it)| claim_usage(it)).collect();
             Box::pin(disk_trial::prepare(
                 self.context,
@@ -287,11 +295,7 @@ impl<'a> DiskMove<'a> {
                 .run(context, lease, desired, options.how.timeout)
                 .await?;
         }
-        match context
-            .cluster
-            .create_marker(desired, options.name.disk_move())
-            .await
-        {
+        match create_marker(context.cluster, desired, options.name.disk_move()).await {
             Err(fault) if !fault.is_already_exists() => Err(fault.into()),
             _ => Ok(()),
         }
@@ -315,7 +319,7 @@ impl<'a> DiskMove<'a> {
             }
             return Ok(!seen.is_moving_disks());
         }
-        match context.cluster.compare_disks(desired).await?.first() {
+        match compare_disks(context.cluster, desired).await?.first() {
             None => Ok(true),
             Some(claim) => {
                 let why = format!(
@@ -331,12 +335,7 @@ impl<'a> DiskMove<'a> {
     pub(super) async fn remove_record(&self, lease: &ChangeLease<'_>) -> Result<(), Error> {
         let (name, id) = (&self.options.name, lease.id());
         let fence = Some(lease.fence_token(&id));
-        match self
-            .context
-            .cluster
-            .remove_marker(name, &name.disk_move(), fence)
-            .await
-        {
+        match remove_marker(self.context.cluster, name, &name.disk_move(), fence).await {
             Err(fault) if !fault.is_stale() => Err(fault.into()),
             _ => Ok(()),
         }
@@ -382,7 +381,7 @@ impl<'a> DiskMove<'a> {
             depth: Depth::Full,
             ..ProbeOptions::default()
         };
-        let measured = Box::pin(context.cluster.observe(name, probes)).await?;
+        let measured = Box::pin(observe(context.cluster, name, probes)).await?;
         let unmeasured = self.old.iter().filter_map(|(id, claim)| {
             let files = || measured.as_ref()?.response_of(*id)?.monitor.as_ref()?.disk;
             (is_larger(claim, size) && files().is_none()).then_some(*id)

@@ -7,10 +7,15 @@ use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Pod;
 
 use crate::cluster::Fault;
+use crate::cluster::change::admission_dry_run;
 use crate::cluster::change::admission_dry_run::Admission;
 use crate::cluster::change::disk_move::class_of;
 use crate::cluster::change::disk_move::storage_differences;
 use crate::cluster::change::trials::Provisioning;
+use crate::cluster::change::trials::bindable_volumes;
+use crate::cluster::change::trials::is_trial_gone;
+use crate::cluster::change::trials::is_trial_provisioned;
+use crate::cluster::change::trials::provisioning;
 use crate::engine::Context;
 use crate::engine::last_transient_fault::LastTransientFault;
 use crate::engine::lease::ChangeLease;
@@ -66,7 +71,7 @@ pub(super) async fn prepare(
     ) else {
         return Ok(None);
     };
-    let admitted = match cluster.admission(&claim).await {
+    let admitted = match admission_dry_run::admission(cluster, &claim).await {
         Admission::NameTaken(_) => claim.clone(),
         admission => *admission
             .into_result()
@@ -90,7 +95,7 @@ pub(super) async fn prepare(
         return Err(refusal(name, &why).hint(command!("kubectl describe resourcequota")));
     }
     let class = class_of(&admitted).unwrap_or_default();
-    let provisioning = cluster.provisioning(class).await;
+    let provisioning = provisioning(cluster, class).await;
     let provisioning = if_permitted(context, "the StorageClass has a provisioner", provisioning)?;
     let is_class_unknown = provisioning.is_none();
     if has_manual_volumes(context, name, provisioning, (class, size), old.len()).await? {
@@ -98,10 +103,13 @@ pub(super) async fn prepare(
     }
     // A LimitRange may demand more than the small pod has.
     let small = trials::shrunk(pod.clone());
-    let pod = if cluster.admit(Some(small.clone())).await.is_ok() {
+    let pod = if admission_dry_run::admit(cluster, Some(small.clone()))
+        .await
+        .is_ok()
+    {
         small
     } else {
-        let admitted = cluster.admit(Some(pod.clone())).await;
+        let admitted = admission_dry_run::admit(cluster, Some(pod.clone())).await;
         admitted.map_err(|fault| rejection(name, fault))?;
         pod
     };
@@ -125,7 +133,7 @@ async fn has_manual_volumes(
         Some(Provisioning::Manual) => "has no provisioner",
         Some(Provisioning::NoClass) => "does not exist",
     };
-    let volumes = context.cluster.bindable_volumes(class, size).await;
+    let volumes = bindable_volumes(context.cluster, class, size).await;
     let volumes = match if_permitted(context, "enough volumes are available", volumes)? {
         Some(free) if needed <= free => return Ok(true),
         Some(free) => format!(", and {free} of {needed} volumes of {size} are available"),
@@ -157,7 +165,7 @@ impl Trial {
             lease
                 .hold_during(wait_for_write(context, name, &pod, timeout))
                 .await?;
-            if self.is_class_unknown && !cluster.is_trial_provisioned(name).await? {
+            if self.is_class_unknown && !is_trial_provisioned(cluster, name).await? {
                 let why =
                     "the trial took an existing volume, so there may not be one for each server";
                 return Err(refusal(name, why).hint(
@@ -217,7 +225,7 @@ pub(super) async fn poll_removal(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> Result<Option<()>, Error> {
-    let is_gone = context.cluster.is_trial_gone(name).await;
+    let is_gone = is_trial_gone(context.cluster, name).await;
     LastTransientFault::default().record(is_gone.map(|it| it.then_some(())))
 }
 

@@ -3,6 +3,7 @@
 
 use k8s_openapi::api::core::v1::ConfigMap;
 
+use crate::cluster::observe::backup_schedule::existing_schedule;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -45,7 +46,7 @@ pub(super) async fn check(
             upgrade.for_helm(&cluster.namespace)
         )));
     }
-    let schedule = Box::pin(cluster.existing_schedule(&cluster.namespace, desired)).await;
+    let schedule = Box::pin(existing_schedule(cluster, &cluster.namespace, desired)).await;
     let Some(access) = schedule
         .map(|it| it.access(name))
         .filter(|it| it.is_outdated)

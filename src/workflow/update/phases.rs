@@ -3,7 +3,10 @@
 use std::cell::RefCell;
 
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::lease_and_fencing;
 use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::lease_and_fencing::has_ended;
+use crate::cluster::change::update;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
@@ -434,11 +437,11 @@ async fn remove_old_configs(
 ) -> Result<Vec<String>, Error> {
     let (cluster, id) = (context.cluster, lease.id());
     let held = lease.fence_token(&id);
-    match cluster.remove_old_configs(desired, held).await {
-        Err(fault) if fault.is_stale() && cluster.has_ended(Some(held)).await => {}
+    match update::remove_old_configs(cluster, desired, held).await {
+        Err(fault) if fault.is_stale() && has_ended(cluster, Some(held)).await => {}
         removed => return Ok(removed?),
     }
-    match cluster.announced(&desired.name).await {
+    match lease_and_fencing::announced(cluster, &desired.name).await {
         Ok(None) => Ok(Vec::new()),
         _ => Err(preempted_error(context, &desired.name, "update").await),
     }

@@ -1,5 +1,8 @@
 //! Computes the settings to which a rollback returns, and treats every way of going back alike.
 
+use crate::cluster::change::update;
+use crate::cluster::change::update::largest_disk;
+use crate::cluster::change::update::undersized_disks;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -21,7 +24,7 @@ pub(crate) async fn previous_intent(
     current: &Ensemble,
     replace_disks: bool,
 ) -> Result<Ensemble, Error> {
-    let before = context.cluster.previous_intent(&seen.name).await?;
+    let before = update::previous_intent(context.cluster, &seen.name).await?;
     let Some(before) = before else {
         let text = format!(
             "ensemble {} has not been updated: there is nothing to undo",
@@ -121,12 +124,11 @@ pub(crate) async fn on_present_disks(
     let has_moved = seen.is_moving_disks()
         || class != class_before
         || size < size_before
-            && cluster
-                .undersized_disks(current, size_before, |_| true)
+            && undersized_disks(cluster, current, size_before, |_| true)
                 .await
                 .is_err_and(|it| it.is_resize_unsupported());
     if !has_moved {
-        let largest = cluster.largest_disk(current).await?;
+        let largest = largest_disk(cluster, current).await?;
         let has_grown = largest.is_some_and(|it| *size_before < it);
         return Ok(if has_grown { kept } else { previous });
     }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::observe::connected_clients::client_connections;
+use crate::cluster::observe::connected_clients::client_pod;
 use crate::engine::Context;
 use crate::engine::system_acls;
 use crate::ensemble::Ensemble;
@@ -35,14 +37,14 @@ pub(super) async fn suggest_policy(context: &Context<'_>, seen: &Observed) {
     let (mut addresses, mut unknown) = (BTreeSet::new(), Vec::new());
     for member in seen.members.values() {
         let Some(pod) = &member.pod else { continue };
-        match cluster.client_connections(pod).await {
+        match client_connections(cluster, pod).await {
             Ok(all) => addresses.extend(all.into_iter().map(|it| it.address)),
             Err(_) => unknown.push(format!("the clients of server {}", member.id)),
         }
     }
     let mut namespaces = BTreeSet::from([cluster.namespace.clone()]);
     for address in addresses.into_iter().filter(|it| !OWN_POD.contains(it)) {
-        match cluster.client_pod(address).await {
+        match client_pod(cluster, address).await {
             Ok(Some(pod)) => namespaces.extend(pod.namespace),
             _ => unknown.push(format!("client {address}")),
         }

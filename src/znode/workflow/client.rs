@@ -5,6 +5,7 @@ use std::time::Duration;
 use futures::FutureExt as _;
 use futures::future::try_join;
 
+use crate::cluster::observe::third_party::admin_port::admin_port_of;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
@@ -345,7 +346,7 @@ impl<'a> ZnodeClient<'a> {
     ) -> Result<Option<T>, Error> {
         self.session().await?;
         let cluster = self.context.cluster;
-        let port = Box::pin(cluster.admin_port_of(&cluster.namespace, &self.pod)).await;
+        let port = Box::pin(admin_port_of(cluster, &cluster.namespace, &self.pod)).await;
         let dial = cluster.dial(&cluster.namespace);
         Ok(query(&Access::new(&*dial, &self.pod, cluster.deadline()).with_admin_port(port)).await)
     }

@@ -3,6 +3,7 @@
 use secrecy::ExposeSecret as _;
 
 use crate::cluster::server::admin_report::running_max_buffer;
+use crate::cluster::server::logins;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::security::SUPERUSER;
 use crate::ensemble::znode_path::ZnodePath;
@@ -121,8 +122,7 @@ pub(crate) async fn resolve_acl(
                 .name
                 .user_secret(&existing_user_name(user).map_err(|_| unknown())?)
         };
-        let (current, previous) = cluster
-            .passwords(&cluster.namespace, &secret)
+        let (current, previous) = logins::passwords(cluster, &cluster.namespace, &secret)
             .await
             .map_err(|fault| {
                 if fault.is_not_found() {

@@ -5,11 +5,15 @@ use std::time::Duration;
 use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 
+use crate::cluster::observe::client_secrets::client_key_pair;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::logins;
 use crate::cluster::server::logins::Login;
 use crate::cluster::server::logins::LoginPolicy;
+use crate::cluster::server::logins::superuser_login;
+use crate::cluster::server::logins::with_required_login;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -68,7 +72,8 @@ impl SessionCredentials {
                 .filter_map(|it| it.pod.as_ref())
                 .all(|it| it.security.tls.is_on());
             if has_tls && flags.auth_scheme.is_none() {
-                credentials.login.certificate = Box::pin(cluster.client_key_pair(name, user)).await;
+                credentials.login.certificate =
+                    Box::pin(client_key_pair(cluster, name, user)).await;
             }
             match passwords(context, flags, &name.user_secret(user)).await {
                 Err(error)
@@ -81,9 +86,7 @@ impl SessionCredentials {
 
     /// Returns the superuser's credentials if the user may read them.
     pub(crate) async fn superuser(context: &Context<'_>, name: &EnsembleName) -> Option<Self> {
-        let login = context
-            .cluster
-            .superuser_login(name, LoginPolicy::Required)
+        let login = superuser_login(context.cluster, name, LoginPolicy::Required)
             .await
             .ok()?;
         Some(Self {
@@ -165,10 +168,14 @@ impl SessionCredentials {
             {
                 self.login.clone()
             }
-            _ => cluster
-                .with_required_login(self.login.clone(), &cluster.namespace, &pod.security)
-                .await
-                .map_err(|fault| Error::from(fault).with_other_role("znode"))?,
+            _ => with_required_login(
+                cluster,
+                self.login.clone(),
+                &cluster.namespace,
+                &pod.security,
+            )
+            .await
+            .map_err(|fault| Error::from(fault).with_other_role("znode"))?,
         };
         let dial = cluster.dial(&cluster.namespace);
         let opened = async {
@@ -225,11 +232,7 @@ async fn passwords(
         }
         return Ok(vec![password.into()]);
     }
-    match context
-        .cluster
-        .passwords(&context.cluster.namespace, secret)
-        .await
-    {
+    match logins::passwords(context.cluster, &context.cluster.namespace, secret).await {
         Ok((current, previous)) => Ok([current].into_iter().chain(previous).collect()),
         Err(fault) if fault.is_not_found() => Err(Error::new(
             Kind::NotFound,

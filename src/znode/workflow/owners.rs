@@ -8,6 +8,9 @@ use futures::StreamExt as _;
 use futures::future::join_all;
 
 use crate::cluster::observe::connected_clients::ClientConnection;
+use crate::cluster::observe::connected_clients::addresses_of_pod;
+use crate::cluster::observe::connected_clients::client_connections;
+use crate::cluster::observe::connected_clients::pod_with_address;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::error::Error;
@@ -27,7 +30,7 @@ async fn connections(context: &Context<'_>, seen: &Observed) -> (Vec<ClientConne
         .values()
         .filter_map(|it| it.pod.as_ref())
         .filter(|it| it.running);
-    let lists = join_all(pods.map(|pod| context.cluster.client_connections(pod))).await;
+    let lists = join_all(pods.map(|pod| client_connections(context.cluster, pod))).await;
     let is_complete = lists.iter().all(Result::is_ok);
     (lists.into_iter().flatten().flatten().collect(), is_complete)
 }
@@ -49,7 +52,7 @@ pub(crate) async fn look_up(
         .collect();
     let lookups = addresses
         .into_iter()
-        .map(async |it| (it, context.cluster.pod_with_address(it).await));
+        .map(async |it| (it, pod_with_address(context.cluster, it).await));
     let pods: BTreeMap<IpAddr, Option<String>> = futures::stream::iter(lookups)
         .buffer_unordered(CONCURRENCY)
         .collect()
@@ -79,7 +82,7 @@ pub(crate) async fn sessions_of(
             (namespace.as_ref().unwrap_or(&cluster.namespace), name)
         }
     };
-    let Some(addresses) = cluster.addresses_of_pod(namespace, name).await? else {
+    let Some(addresses) = addresses_of_pod(cluster, namespace, name).await? else {
         return Err(Error::new(
             Kind::NotFound,
             format!("pod {name:?} not found in namespace {namespace:?}"),

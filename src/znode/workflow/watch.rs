@@ -5,6 +5,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use tokio::time::Instant;
 
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::engine::client_session::describe_session_error;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
@@ -94,7 +95,7 @@ async fn resubscribe(
     let name = client.seen.name.clone();
     let deadline = Instant::now() + RECONNECT_TIMEOUT;
     loop {
-        if let Ok(Some(seen)) = Box::pin(client.context.cluster.observe_pods(&name)).await {
+        if let Ok(Some(seen)) = Box::pin(observe_pods(client.context.cluster, &name)).await {
             client.seen = seen;
         }
         match subscribe(client, path, recursive).await {

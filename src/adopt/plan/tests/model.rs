@@ -195,7 +195,7 @@ impl World {
         }
     }
 
-    /// Follows `Cluster::apply_adoption`.
+    /// Follows `apply_adoption`.
     pub(super) fn apply(&mut self, scenario: &Scenario, record: &Adoption) {
         for id in record.servers(&scenario.goal.final_ids) {
             self.server(Side::New, id).desired = Some(scenario.template(record, id));
@@ -248,7 +248,7 @@ impl World {
         }
     }
 
-    /// Follows `Cluster::fence_source`. A StatefulSet keeps its lowest ordinals, whatever the record says.
+    /// Follows `fence_source`. A StatefulSet keeps its lowest ordinals, whatever the record says.
     pub(super) fn fence(&mut self, record: &Adoption) {
         let replicas = fence_patch(record, &old_workload())["spec"]["replicas"]
             .as_i64()

@@ -17,6 +17,7 @@ use crate::ensemble::notation::camel_case;
 use crate::ensemble::settings;
 use crate::flags::create::EnsembleFlags;
 use crate::manifest::scheduled_backup_record::ACCOUNT_ANNOTATIONS;
+use crate::text::Text;
 
 /// Returns the field of `spec.backup` that stands for a flag of `backup`.
 fn field_of(flag: &clap::Arg) -> String {
@@ -50,7 +51,7 @@ fn load(content: impl AsRef<[u8]>) -> Result<Vec<EnsembleFile>, String> {
         let lines: Vec<String> = [error.message.unscoped()]
             .into_iter()
             .chain(cause)
-            .chain(error.hints.iter().map(|it| it.unscoped()))
+            .chain(error.hints.iter().map(Text::unscoped))
             .collect();
         lines
             .join(" | ")

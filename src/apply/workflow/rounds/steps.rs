@@ -20,6 +20,7 @@ use crate::apply::workflow::survey::Survey;
 use crate::apply::workflow::unused_claims;
 use crate::apply::workflow::users;
 use crate::cluster::change::write_desired_state::Written;
+use crate::cluster::change::write_desired_state::set_intent;
 use crate::engine::four_letter::require_probe_permission;
 use crate::ensemble::Observed;
 use crate::ensemble::allowance::seconds;
@@ -170,11 +171,7 @@ impl Run<'_> {
         }
         // No server has had the stored settings, and the cluster may have rejected them.
         if let Some(seen) = seen.filter(|it| it.ensemble() != Some(&ensemble))
-            && context
-                .cluster
-                .set_intent(seen, &ensemble, &seen.leaving)
-                .await?
-                == Written::Stale
+            && set_intent(context.cluster, seen, &ensemble, &seen.leaving).await? == Written::Stale
         {
             return Ok(());
         }

@@ -14,6 +14,9 @@ use crate::backup::workflow::restore::access_notes::AccessNotes;
 use crate::backup::workflow::restore::secret_choice::copy_of;
 use crate::backup::workflow::restore::secret_choice::is_login;
 use crate::backup::workflow::restore::secret_choice::is_user_name;
+use crate::cluster::change::secret_writes::register_secrets;
+use crate::cluster::change::secret_writes::write_secret;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -110,7 +113,8 @@ impl<'a> CurrentAccess<'a> {
         former.retain(|it| !users.digest_ids.contains_key(it) && !users.deleted.contains(it));
         // Earlier releases did not record the users that they deleted.
         if !former.is_empty()
-            && let Ok((_, uid @ Some(_))) = context.cluster.intent(name).await
+            && let Ok((_, uid @ Some(_))) =
+                minimal_pod_observation::intent(context.cluster, name).await
             && manifest.is_some_and(|it| it.uid == uid)
         {
             for user in &former {
@@ -301,13 +305,11 @@ impl<'a> CurrentAccess<'a> {
         let (cluster, name) = (self.notes.context.cluster, self.notes.name);
         if !self.returning.is_empty() {
             let secrets = || self.returning.iter().map(|it| name.user_secret(it));
-            cluster
-                .register_secrets(name, |all| all.extend(secrets()))
-                .await?;
+            register_secrets(cluster, name, |all| all.extend(secrets())).await?;
             backup_schedule::keep_working(self.notes.context, Some(ensemble), ensemble).await;
         }
         for secret in &self.restored {
-            cluster.write_secret(None, secret).await?;
+            write_secret(cluster, None, secret).await?;
         }
         Ok(())
     }

@@ -4,6 +4,8 @@
 use crate::archive::data_doubts::DataDoubts;
 use crate::backup::workflow::restore::step_report::StepReport;
 use crate::cluster::Fault;
+use crate::cluster::server::disk_usage_and_cleanup::delete_old_data;
+use crate::cluster::server::disk_usage_and_cleanup::old_data_size;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::ensemble::EnsembleName;
@@ -27,7 +29,7 @@ pub(crate) async fn run(
     let seen = require_managed(context, name, "discard the old data of").await?;
     let (cluster, pod) = (context.cluster, serving_first_pod(&seen)?);
     Box::pin(require_no_doubts(context, &seen)).await?;
-    let bytes = cluster.old_data_size(pod).await.map_err(exec_error)?;
+    let bytes = old_data_size(cluster, pod).await.map_err(exec_error)?;
     if bytes == 0 {
         context.ui.status(&format!(
             "ensemble/{name} keeps no data from before a restore"
@@ -47,7 +49,7 @@ pub(crate) async fn run(
     context.confirm(&question, "deleted")?;
     // A restore during the prompt would have set different data aside.
     let now = require_managed(context, name, "discard the old data of").await?;
-    if serving_first_pod(&now)?.uid != pod.uid || 0 < cluster.delete_old_data(pod).await? {
+    if serving_first_pod(&now)?.uid != pod.uid || 0 < delete_old_data(cluster, pod).await? {
         let error = Error::new(Kind::Cluster, "the old data is still there");
         return Err(error.hint("run the same command again"));
     }

@@ -7,7 +7,9 @@ use crate::backup::cluster::in_place_objects::restore_objects;
 use crate::backup::cluster::in_place_objects::set_identity_uuid;
 use crate::backup::workflow::restore::executor::hand_over_to_create;
 use crate::backup::workflow::restore::executor::ignore_stale;
+use crate::cluster::change::apply;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::server_creation_and_removal::remove_all;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::lease;
@@ -87,12 +89,12 @@ async fn advance(
     let result = if state.identity.as_ref() == Some(&earlier.uuid) {
         return Ok(Some(()));
     } else if state.has_sets || !state.pods.is_empty() {
-        cluster.remove_all(&found.sets).await
+        remove_all(cluster, &found.sets).await
     } else if !empty.is_empty() {
-        cluster.remove_all(&empty).await
+        remove_all(cluster, &empty).await
     } else {
         // The seal keeps a server with an empty disk from voting.
-        cluster.seal(ensemble, ApplyOptions::default()).await?;
+        apply::seal(cluster, ensemble, ApplyOptions::default()).await?;
         set_identity_uuid(cluster, &found, &earlier.uuid).await
     };
     ignore_stale(result)?;

@@ -15,7 +15,11 @@ use crate::backup::workflow::restore::newest_disk_selection::stale_disks_error;
 use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::backup::workflow::restore::step_report::StepReport;
 use crate::cluster::Fault;
+use crate::cluster::change::apply;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::server_creation_and_removal::remove_all;
+use crate::cluster::observe::node_candidates::add_node_candidates;
+use crate::cluster::observe::observe;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::driver::control_loop::Decision;
 use crate::engine::driver::control_loop::Reconciler;
@@ -78,9 +82,7 @@ impl RestoreReconciler<'_> {
         self.lease.reannounce(self.lease.change()).await?;
         // Seal first, so that servers with empty disks join instead of bootstrapping.
         let cluster = self.helper.context.cluster;
-        cluster
-            .seal(self.helper.ensemble, ApplyOptions::default())
-            .await?;
+        apply::seal(cluster, self.helper.ensemble, ApplyOptions::default()).await?;
         self.helper.delete_pod_and_wait().await?;
         self.is_prepared = true;
         Ok(())
@@ -91,7 +93,7 @@ impl RestoreReconciler<'_> {
         match next {
             Next::Stop => {
                 self.data = Data::Unread;
-                ignore_stale(cluster.remove_all(&found.sets).await)?;
+                ignore_stale(remove_all(cluster, &found.sets).await)?;
             }
             // The pod of an earlier run may have been created late, and would keep its disk from being deleted or mounted.
             Next::Wait(_) => self.helper.delete_pod_and_wait().await?,
@@ -110,7 +112,7 @@ impl RestoreReconciler<'_> {
                     (Some(newest.data), newest.epoch, Data::Read);
             }
             Next::Read(_) => self.data = Data::Read,
-            Next::Drop(ids) => ignore_stale(cluster.remove_all(&found.disks(ids)).await)?,
+            Next::Drop(ids) => ignore_stale(remove_all(cluster, &found.disks(ids)).await)?,
             Next::Make => {
                 create_first_disk(cluster, self.helper.ensemble).await?;
                 self.data = Data::Made;
@@ -226,10 +228,10 @@ async fn renew_until_stuck(helper: &DiskHelper<'_>, lease: &ChangeLease<'_>) -> 
     let (cluster, name) = (helper.context.cluster, &helper.ensemble.name);
     loop {
         tokio::time::sleep(RENEW_INTERVAL).await;
-        let seen = cluster.observe(name, ProbeOptions::nobody()).await;
+        let seen = observe(cluster, name, ProbeOptions::nobody()).await;
         if let Some(mut seen) = seen.ok().flatten().filter(|seen| lease.is_held_in(seen)) {
             lease.renew(&seen).await;
-            cluster.add_node_candidates(&mut seen).await;
+            add_node_candidates(cluster, &mut seen).await;
             let step = exclusive_changes::is_blocked(&seen).then(|| incident::cure(&seen));
             helper.blocked.replace(step.flatten());
             if incident::restores_in_vain(&seen) {

@@ -12,6 +12,7 @@ use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::backup::workflow::restore::step_report::StepReport;
 use crate::backup::workflow::restore::volume_claim::prepare_claim;
 use crate::backup::workflow::restore::volume_claim::require_name_free;
+use crate::cluster::change::restore_disk::mark_filled;
 use crate::engine::Context;
 use crate::engine::ids_and_passwords::new_uuid;
 use crate::ensemble::Ensemble;
@@ -52,9 +53,7 @@ pub(super) async fn write(
     credentials.write(context).await?;
     credentials.adopt_identity(context, &records).await?;
     let mark = || async {
-        let marked = context
-            .cluster
-            .mark_filled(ensemble, &run, &uuid, &data.mark, &records);
+        let marked = mark_filled(context.cluster, ensemble, &run, &uuid, &data.mark, &records);
         Ok::<_, Error>(marked.await?)
     };
     if !poll::until(helper.time_left(), mark)

@@ -17,6 +17,11 @@ use tokio::io::AsyncWriteExt as _;
 use tokio::time::Instant;
 
 use crate::cluster::Unreachable;
+use crate::cluster::change::lease_and_fencing::check_fence;
+use crate::cluster::change::restore_disk::delete_helper_pod;
+use crate::cluster::change::restore_disk::helper_pod;
+use crate::cluster::change::restore_disk::owns_restore_claim;
+use crate::cluster::observe::failure_causes::missing_storage_class;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::cluster::server::stream::Stream;
@@ -105,7 +110,7 @@ impl<'a> DiskHelper<'a> {
         let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let error = match self.ownership {
             Ownership::Change(taken) => {
-                match cluster.check_fence(taken.fence_token(&taken.id())).await {
+                match check_fence(cluster, taken.fence_token(&taken.id())).await {
                     Err(fault) if fault.is_stale() => {
                         let is_repair = taken.change().aim.verb == Operation::Quorum;
                         let what = if is_repair { "repair" } else { "restore" };
@@ -116,7 +121,7 @@ impl<'a> DiskHelper<'a> {
             }
             Ownership::Claim(uuid) => {
                 let claim = name.claim(ServerId::any(1));
-                if cluster.owns_restore_claim(&claim, uuid).await? {
+                if owns_restore_claim(cluster, &claim, uuid).await? {
                     return Ok(());
                 }
                 claim_lost_error(&claim)
@@ -213,7 +218,7 @@ impl<'a> DiskHelper<'a> {
             match self.pod.start_alone(&pod).await {
                 // Another run created its pod in between. The run that owns the disks continues.
                 Err(fault)
-                    if fault.is_already_exists() && cluster.helper_pod(name).await?.is_some() => {}
+                    if fault.is_already_exists() && helper_pod(cluster, name).await?.is_some() => {}
                 made => break made,
             }
         };
@@ -263,7 +268,7 @@ impl<'a> DiskHelper<'a> {
     /// Fails if the claim's StorageClass does not exist, because no volume would be provisioned.
     async fn require_storage_class(&self, id: ServerId) -> Result<(), Error> {
         let claim = self.ensemble.name.claim(id);
-        let Some(why) = self.context.cluster.missing_storage_class(&claim).await else {
+        let Some(why) = missing_storage_class(self.context.cluster, &claim).await else {
             return Ok(());
         };
         let text = format!("the disk {claim} is not available: {why}");
@@ -312,9 +317,7 @@ impl<'a> DiskHelper<'a> {
     async fn delete_finished_pod(&self) -> Result<(), Error> {
         let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let removed = || async {
-            cluster
-                .delete_helper_pod(name, &self.pod.uid(), true)
-                .await?;
+            delete_helper_pod(cluster, name, &self.pod.uid(), true).await?;
             Ok(Some(()))
         };
         poll::until(self.time_left(), removed)
@@ -340,7 +343,7 @@ impl<'a> DiskHelper<'a> {
     /// Deletes the pod of this run, or one that an earlier run left, without waiting. Returns true if there was none.
     pub(super) async fn delete_pod(&self, at_once: bool) -> Result<bool, Error> {
         let (cluster, name) = (self.context.cluster, &self.ensemble.name);
-        let Some(pod) = cluster.helper_pod(name).await? else {
+        let Some(pod) = helper_pod(cluster, name).await? else {
             return Ok(true);
         };
         // A later run takes ownership before it creates a pod, so a pod that was seen before this check is not that run's.
@@ -348,7 +351,7 @@ impl<'a> DiskHelper<'a> {
             self.check_ownership().await?;
         }
         if !pod.is_terminating || at_once {
-            cluster.delete_helper_pod(name, &pod.uid, at_once).await?;
+            delete_helper_pod(cluster, name, &pod.uid, at_once).await?;
         }
         Ok(false)
     }

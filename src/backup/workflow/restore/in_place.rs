@@ -18,6 +18,8 @@ use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::backup::workflow::restore::safety_backup;
 use crate::backup::workflow::restore::settings_for_data;
 use crate::backup::workflow::restore::step_report::StepReport;
+use crate::cluster::change::lease_and_fencing::has_ended;
+use crate::cluster::change::restore_disk::helper_pod;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::incident_hints;
@@ -47,7 +49,6 @@ use crate::plan::restore::RestoreState;
 use crate::plan::restore::UndoRefusal;
 use crate::plan::restore::earlier_uuid::EarlierUuid;
 use crate::plan::restore::step::RestoreStep;
-use crate::text::Text;
 use crate::text::text;
 use crate::workflow::change;
 use crate::workflow::change::LeaseRequest;
@@ -294,10 +295,7 @@ impl InPlaceRestore<'_> {
             // deletes it.
             drop(fill.delete_pod(false).await);
             let id = lease.id();
-            self.context
-                .cluster
-                .has_ended(Some(lease.fence_token(&id)))
-                .await
+            has_ended(self.context.cluster, Some(lease.fence_token(&id))).await
         };
         let is_overtaken = tokio::time::timeout(CLEANUP_TIMEOUT, tidy_up).await == Ok(true);
         Err(self.with_recovery_hints(error, &lease.change(), seen, is_overtaken))
@@ -310,7 +308,7 @@ impl InPlaceRestore<'_> {
         seen: &Observed,
         is_overtaken: bool,
     ) -> Error {
-        error.hints.retain(|it| *it != Text::from(RERUN_HINT));
+        error.hints.retain(|it| it.unscoped() != RERUN_HINT);
         if error.kind != Kind::Refused {
             error = error.hint(RUN_AGAIN);
         }
@@ -459,7 +457,7 @@ impl InPlaceRestore<'_> {
             context.confirm(&question, "changed")?;
         }
         let lease = ChangeLease::new(context, name, change.clone(), true);
-        if context.cluster.helper_pod(name).await?.is_some() {
+        if helper_pod(context.cluster, name).await?.is_some() {
             // The restore may still be running. Preempt its lease before deleting its pod.
             lease.reannounce(lease.change()).await?;
             self.disk_helper(&seen, &lease)?

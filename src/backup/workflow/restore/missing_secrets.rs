@@ -10,6 +10,9 @@ use crate::backup::workflow::restore::secret_choice::copy_of;
 use crate::backup::workflow::restore::secret_choice::is_user_name;
 use crate::backup::workflow::restore::secret_evidence;
 use crate::backup::workflow::restore::secret_evidence::Evidence;
+use crate::cluster::observe::handshakes::handshakes;
+use crate::cluster::observe::minimal_pod_observation;
+use crate::cluster::observe::security_state::tls_secrets;
 use crate::engine::Context;
 use crate::engine::ids_and_passwords::new_identity;
 use crate::ensemble::Ensemble;
@@ -92,7 +95,7 @@ pub(super) async fn find(
     {
         absent.insert(goal.user.clone());
     }
-    let (_, uid) = context.cluster.intent(&seen.name).await?;
+    let (_, uid) = minimal_pod_observation::intent(context.cluster, &seen.name).await?;
     let found = MissingSecrets {
         is_own_backup: uid.is_some() && backup.manifest.uid == uid,
         ..MissingSecrets::default()
@@ -216,7 +219,7 @@ impl Search<'_> {
     async fn add_certificates(&mut self) -> Result<(), Error> {
         let (cluster, ensemble) = (self.context.cluster, self.ensemble);
         let (name, now) = (&ensemble.name, cluster.api_time());
-        let mut secrets = cluster.tls_secrets(&cluster.namespace, ensemble).await?;
+        let mut secrets = tls_secrets(cluster, &cluster.namespace, ensemble).await?;
         let before = secrets.certificates(ensemble);
         for domain in before.domains() {
             let (stored, secret) = (before.of(domain), domain.ca_secret(name));
@@ -232,7 +235,7 @@ impl Search<'_> {
                 self.omit(&secret, &format!("its copy {problem}"));
                 continue;
             }
-            let all = cluster.handshakes(self.seen).await;
+            let all = handshakes(cluster, self.seen).await;
             let own = all.iter().filter(|it| it.0.0 == domain);
             let own: Vec<_> = own.flat_map(|it| it.1).collect();
             let (evidence, ca) = secret_evidence::of_ca(saved, stored.server.as_ref(), &own);

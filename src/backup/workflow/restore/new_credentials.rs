@@ -16,6 +16,8 @@ use crate::backup::workflow::restore::secret_choice::Origin;
 use crate::backup::workflow::restore::secret_choice::Unusable;
 use crate::backup::workflow::restore::secret_choice::is_identity;
 use crate::backup::workflow::restore::secret_choice::is_user_name;
+use crate::cluster::change::restore_disk::record_in_identity;
+use crate::cluster::change::secret_writes::write_secret;
 use crate::engine::Context;
 use crate::engine::ids_and_passwords::new_password;
 use crate::ensemble::Ensemble;
@@ -294,7 +296,7 @@ impl NewCredentials {
     pub(super) async fn write(&self, context: &Context<'_>) -> Result<(), Error> {
         for (origin, secret) in self.chosen.by_name.values() {
             if *origin != Origin::Existing {
-                let created = context.cluster.write_secret(None, secret).await;
+                let created = write_secret(context.cluster, None, secret).await;
                 created.map_err(|it| with_rerun_hint(it.into()))?;
             }
         }
@@ -310,10 +312,7 @@ impl NewCredentials {
         let Some(identity) = self.outdated_identity(records) else {
             return Ok(());
         };
-        let adopted = context
-            .cluster
-            .record_in_identity(&self.name, identity, records)
-            .await;
+        let adopted = record_in_identity(context.cluster, &self.name, identity, records).await;
         adopted.map(drop).map_err(|it| with_rerun_hint(it.into()))
     }
 

@@ -12,6 +12,8 @@ use crate::backup::workflow::restore::secret_choice::Origin;
 use crate::backup::workflow::restore::settings_for_data;
 use crate::backup::workflow::restore::settings_for_data::ExplicitSettings;
 use crate::backup::workflow::restore::step_report::StepReport;
+use crate::cluster::change::restore_disk::awaits_create;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::engine::cluster_defaults::with_existing_defaults;
@@ -103,12 +105,10 @@ async fn restore_first_disk(
     let reused = credentials.names(Origin::Existing);
     Box::pin(required_secrets::check_reusing(context, &ensemble, &reused)).await?;
     ensemble.warnings().iter().for_each(|it| ui.warning(it));
-    let mut preflight = context
-        .cluster
-        .preflight(name, &|existing| {
-            with_existing_defaults(&ensemble, omitted, existing)
-        })
-        .await?;
+    let mut preflight = preflight(context.cluster, name, &|existing| {
+        with_existing_defaults(&ensemble, omitted, existing)
+    })
+    .await?;
     let ensemble = preflight.ensemble;
     preflight
         .existing
@@ -117,11 +117,7 @@ async fn restore_first_disk(
     if let Some(refusal) = object_conflict(&ensemble, &preflight.existing) {
         return Err(create_refusal_error(&ensemble, false, refusal));
     }
-    if let Some(uuid) = context
-        .cluster
-        .awaits_create(&ensemble, &prepared.mark)
-        .await?
-    {
+    if let Some(uuid) = awaits_create(context.cluster, &ensemble, &prepared.mark).await? {
         ui.status("an earlier run filled the disk of server 1: continuing with that disk");
         if !report.is_dry_run() {
             credentials.write(context).await?;
@@ -210,10 +206,7 @@ pub(crate) async fn preview_start(
     report: &StepReport,
 ) -> Result<(), Error> {
     require_permissions(context, ensemble, &[CREATE_NEEDS], role).await?;
-    let objects = context
-        .cluster
-        .preflight(&ensemble.name, &|_| ensemble.clone())
-        .await?;
+    let objects = preflight(context.cluster, &ensemble.name, &|_| ensemble.clone()).await?;
     Box::pin(check_admission(context, &objects)).await?;
     Box::pin(check_can_start(context, ensemble)).await?;
     report.record([RestoreStep::StartWithNewData]);

@@ -18,6 +18,7 @@ use crate::backup::plan::disk_comparison_doubts::Logs;
 use crate::backup::workflow::restore::helper_pod::DiskHelper;
 use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::backup::workflow::restore::settings_for_data;
+use crate::cluster::change::disk_annotations;
 use crate::engine::private_file;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -72,7 +73,7 @@ pub(super) async fn newest_survivor(
     ids: &BTreeSet<ServerId>,
     folder: &Path,
 ) -> Result<Survivor, Error> {
-    let uuid = helper.context.cluster.uuid(&helper.ensemble.name).await?;
+    let uuid = disk_annotations::uuid(helper.context.cluster, &helper.ensemble.name).await?;
     let mut states: Vec<DiskState> = Vec::new();
     let mut newest: Option<Survivor> = None;
     let mut unreadable: Option<(ServerId, Error)> = None;

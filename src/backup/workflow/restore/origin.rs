@@ -1,6 +1,7 @@
 //! Says whose backup is about to be restored. Ensembles of one name can share a folder.
 
 use crate::archive::manifest::Manifest;
+use crate::cluster::observe::minimal_pod_observation;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 
@@ -28,5 +29,5 @@ async fn is_of_namesake(context: &Context<'_>, name: &EnsembleName, backup: &Man
     let (Some(_), Some(then)) = (&backup.ensemble, &backup.uid) else {
         return false;
     };
-    matches!(context.cluster.intent(name).await, Ok((_, Some(now))) if now != *then)
+    matches!(minimal_pod_observation::intent(context.cluster, name).await, Ok((_, Some(now))) if now != *then)
 }

@@ -8,7 +8,10 @@ use crate::archive::manifest::Manifest;
 use crate::backup::workflow::restore::permissions::IN_PLACE_NEEDS;
 use crate::backup::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::backup::workflow::restore::prompt_znode_counts;
+use crate::cluster::change::admission_dry_run;
+use crate::cluster::change::apply::apply;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::engine::refusal_hints::create::create_refusal_error;
 use crate::engine::server_log::fold_log;
@@ -110,10 +113,7 @@ pub(super) async fn check_can_start(
     context: &Context<'_>,
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
-    let preflight = context
-        .cluster
-        .preflight(&ensemble.name, &|_| ensemble.clone())
-        .await?;
+    let preflight = preflight(context.cluster, &ensemble.name, &|_| ensemble.clone()).await?;
     if let Some(refusal) = object_conflict(ensemble, &preflight.existing) {
         return Err(create_refusal_error(ensemble, true, refusal));
     }
@@ -121,10 +121,14 @@ pub(super) async fn check_can_start(
         dry_run: true,
         ..ApplyOptions::default()
     };
-    match context
-        .cluster
-        .apply(ensemble, &preflight.objects, &preflight.versions, dry)
-        .await
+    match apply(
+        context.cluster,
+        ensemble,
+        &preflight.objects,
+        &preflight.versions,
+        dry,
+    )
+    .await
     {
         Err(fault) if fault.is_conflict() => {
             let back = command!(
@@ -136,10 +140,11 @@ pub(super) async fn check_can_start(
         }
         applied => applied?,
     };
-    match context
-        .cluster
-        .admit(restore_pods_and_claims::swap_pod(ensemble, ""))
-        .await
+    match admission_dry_run::admit(
+        context.cluster,
+        restore_pods_and_claims::swap_pod(ensemble, ""),
+    )
+    .await
     {
         Err(fault) if fault.is_over_quota() => {
             let error = Error::new(
@@ -321,7 +326,7 @@ pub(super) async fn check_can_fill(
 ) -> Result<(), Error> {
     require_permissions(context, ensemble, &[RESTORE_NEEDS], "restore").await?;
     let pod = restore_pods_and_claims::swap_pod(ensemble, "");
-    Ok(context.cluster.admit(pod).await?)
+    Ok(admission_dry_run::admit(context.cluster, pod).await?)
 }
 
 pub(super) fn check_typed_name(name: &EnsembleName, typed: &str) -> Result<(), Error> {

@@ -12,6 +12,7 @@ use crate::archive::capture::require_leaders_digest;
 use crate::archive::destination::BackupDestination;
 use crate::archive::destination::DestinationOptions;
 use crate::backup::workflow::restore::permissions::RESTORE_NEEDS;
+use crate::cluster::observe::backup_schedule::identity_metadata;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -75,7 +76,7 @@ pub(super) async fn take_of_each_leader(
 /// in its ACLs.
 pub(crate) async fn record_users(context: &Context<'_>, name: &EnsembleName, backup: &mut Backup) {
     let cluster = context.cluster;
-    if let Ok(identity) = cluster.identity_metadata(&cluster.namespace, name).await {
+    if let Ok(identity) = identity_metadata(cluster, &cluster.namespace, name).await {
         backup.manifest.record_users(name, &identity);
     }
 }

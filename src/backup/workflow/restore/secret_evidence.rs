@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use k8s_openapi::api::core::v1::Secret;
 
 use crate::cluster::observe::user_logins::Logins;
+use crate::cluster::observe::user_logins::try_sasl_logins;
 use crate::cluster::server::logins::Login;
 use crate::engine::Context;
 use crate::engine::client_session::open_any_session;
@@ -86,10 +87,7 @@ pub(super) async fn of_password(
     let is_replaced = loaded.is_some_and(|it| *it != credential_secrets::password_revision(saved))
         || user_records::applied_password(identity, user, Some(saved)) == AppliedPassword::Other;
     let is_accepted = if loaded.is_some() {
-        let logins = context
-            .cluster
-            .try_sasl_logins(seen, user, saved, Logins::All)
-            .await;
+        let logins = try_sasl_logins(context.cluster, seen, user, saved, Logins::All).await;
         logins.values().any(|it| *it == Ok(true)).then_some(true)
     } else {
         Box::pin(is_in_acl(context, seen, acls, user, saved)).await

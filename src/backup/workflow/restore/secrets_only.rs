@@ -13,6 +13,8 @@ use crate::backup::workflow::restore::missing_secrets::Scope;
 use crate::backup::workflow::restore::preflight::check_refusal;
 use crate::backup::workflow::restore::preflight::check_typed_name;
 use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::cluster::change::restore_disk::record_in_identity;
+use crate::cluster::change::secret_writes::write_secret;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::ensemble_lookup::require_managed;
@@ -232,7 +234,7 @@ impl SecretRestore<'_> {
         let writes = async {
             for (step, secret) in &missing.writes {
                 context.ui.status(&step.to_string());
-                cluster.write_secret(None, secret).await?;
+                write_secret(cluster, None, secret).await?;
             }
             if let Some(identity) = cluster.get::<Secret>(&self.name.identity()).await?
                 && !missing
@@ -240,9 +242,7 @@ impl SecretRestore<'_> {
                     .annotations_for(&identity.metadata)
                     .is_empty()
             {
-                cluster
-                    .record_in_identity(self.name, &identity, &missing.records)
-                    .await?;
+                record_in_identity(cluster, self.name, &identity, &missing.records).await?;
             }
             Ok::<(), Error>(())
         };

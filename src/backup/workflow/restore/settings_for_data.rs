@@ -1,6 +1,7 @@
 //! Checks that an ensemble's settings suit the restored data. A new ensemble's settings are raised,
 //! and an unsuitable existing ensemble is refused.
 
+use crate::cluster::server::disk_usage_and_cleanup;
 use crate::engine::Context;
 use crate::engine::pod_references;
 use crate::ensemble::Ensemble;
@@ -149,7 +150,9 @@ pub(super) async fn require_free_space(
         mounts: vec!["/data".to_owned()],
         ..pod.clone()
     };
-    let volumes = context.cluster.volumes(&pod).await.unwrap_or_default();
+    let volumes = disk_usage_and_cleanup::volumes(context.cluster, &pod)
+        .await
+        .unwrap_or_default();
     let needed = danger::disk_to_start(data);
     let Some(volume) = volumes
         .first()

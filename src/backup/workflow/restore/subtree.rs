@@ -16,8 +16,11 @@ use crate::backup::workflow::restore::step_report::StepReport;
 use crate::backup::workflow::restore::subtree_access::SubtreeAccess;
 use crate::backup::workflow::restore::subtree_access::require_no_conflict;
 use crate::backup::workflow::restore::subtree_report::SubtreeReport;
+use crate::cluster::observe::minimal_pod_observation;
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::LoginPolicy;
+use crate::cluster::server::logins::superuser_login;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::engine::ensemble_lookup::not_found_for_verb;
@@ -377,7 +380,9 @@ async fn require_settings(
     if largest.is_none() && data.ttl_znodes == 0 {
         return Ok(());
     }
-    let Ok((Intent::Known(ensemble), _)) = context.cluster.intent(&options.name).await else {
+    let Ok((Intent::Known(ensemble), _)) =
+        minimal_pod_observation::intent(context.cluster, &options.name).await
+    else {
         return Ok(());
     };
     settings_for_data::require_settings(context, &data, &ensemble, Severity::Unusable)
@@ -389,14 +394,11 @@ async fn open(
     context: &Context<'_>,
     options: &SubtreeOptions,
 ) -> Result<(ServerSession, Observed, bool), Error> {
-    let seen = context.cluster.observe_pods(&options.name).await?;
+    let seen = observe_pods(context.cluster, &options.name).await?;
     let Some(seen) = seen else {
         return Err(not_found_for_verb(context, &options.name, RESTORE_NEEDS).await);
     };
-    let login = context
-        .cluster
-        .superuser_login(&options.name, LoginPolicy::IfAccessible)
-        .await?;
+    let login = superuser_login(context.cluster, &options.name, LoginPolicy::IfAccessible).await?;
     // Only the plugin's own ensembles have that password, and their servers never run standalone.
     let is_superuser = !login.superuser.is_empty() && seen.maker.is_none();
     if !is_superuser {

@@ -4,6 +4,7 @@ use crate::archive::manifest::Manifest;
 use crate::backup::cluster::known_users::known_users;
 use crate::backup::workflow::restore::current_access::CurrentAccess;
 use crate::backup::workflow::restore::helper_pod::RERUN_HINT;
+use crate::cluster::observe::minimal_pod_observation::listed_announcement;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -118,7 +119,7 @@ pub(super) async fn require_no_conflict(
     name: &EnsembleName,
     outcome: &str,
 ) -> Result<(), Error> {
-    let announced = context.cluster.listed_announcement(name).await?;
+    let announced = listed_announcement(context.cluster, name).await?;
     let Some(change) = announced.filter(|it| {
         it.aim.verb.reseeds_data() || it.aim.verb == Operation::Delete || it.aim.changes_logins()
     }) else {

@@ -3,7 +3,13 @@
 use crate::backup::workflow::restore::helper_pod::DiskHelper;
 use crate::backup::workflow::restore::helper_pod::with_rerun_hint;
 use crate::cluster::change::delete;
+use crate::cluster::change::delete::owned_objects;
+use crate::cluster::change::lease_and_fencing;
 use crate::cluster::change::restore_disk::RestoreClaimState;
+use crate::cluster::change::restore_disk::helper_pod;
+use crate::cluster::change::restore_disk::prepare_disk;
+use crate::cluster::change::restore_disk::preview_disk;
+use crate::cluster::change::restore_disk::release_deleted_claim;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::suggestion::command;
@@ -30,11 +36,11 @@ pub(super) async fn prepare_claim(
     require_name_free(context, name, &disk, has_identity).await?;
     let prepare = || async {
         if is_dry_run {
-            return Ok(Some(context.cluster.preview_disk(&claim).await?));
+            return Ok(Some(preview_disk(context.cluster, &claim).await?));
         }
-        let prepared = context.cluster.prepare_disk(&claim).await?;
+        let prepared = prepare_disk(context.cluster, &claim).await?;
         if prepared == RestoreClaimState::Changing {
-            context.cluster.release_deleted_claim(name).await?;
+            release_deleted_claim(context.cluster, name).await?;
         }
         Ok::<_, Error>(Some(prepared).filter(|it| *it != RestoreClaimState::Changing))
     };
@@ -59,7 +65,7 @@ pub(super) async fn prepare_claim(
             let why = format!("its disk {disk} was begun with another size or StorageClass");
             let mut error = refused(name, &why);
             // The pod may belong to a restore that is still running, so deleting it is left to the user.
-            if context.cluster.helper_pod(name).await?.is_some() {
+            if helper_pod(context.cluster, name).await?.is_some() {
                 let pod = command!("kubectl delete pod {}", name.restore_pod());
                 error = error.hint(text!(
                     "if no other restore is running, first delete the pod that uses the disk: {}",
@@ -86,14 +92,17 @@ pub(super) async fn require_name_free(
     disk: &str,
     has_identity: bool,
 ) -> Result<(), Error> {
-    let objects = context.cluster.owned_objects(name).await?;
+    let objects = owned_objects(context.cluster, name).await?;
     let mut others = objects.iter().filter(|it| it.name != disk);
     let Some(other) = others.find(|it| !has_identity || it.kind != delete::Kind::Identity) else {
         return Ok(());
     };
     let why = format!("{other} exists, and no existing data is replaced");
     let delete = command!("kubectl zk delete {} --delete-data", name);
-    let change = context.cluster.announced(name).await.ok().flatten();
+    let change = lease_and_fencing::announced(context.cluster, name)
+        .await
+        .ok()
+        .flatten();
     if let Some(finish) = change.and_then(|it| it.aim.suggestion(name)) {
         return Err(refused(name, &why)
             .hint(text!(

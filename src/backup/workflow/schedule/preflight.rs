@@ -3,6 +3,8 @@
 use serde_json::json;
 
 use crate::cluster::change::backup_schedule::ScheduleObject;
+use crate::cluster::change::backup_schedule::existing_schedule_objects;
+use crate::cluster::change::backup_schedule::missing_schedule_dependency;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::suggestion::Suggestion;
@@ -20,7 +22,7 @@ pub(crate) async fn require_dependencies(
     context: &Context<'_>,
     schedule: &Schedule<'_>,
 ) -> Result<(), Error> {
-    if let Some(missing) = context.cluster.missing_schedule_dependency(schedule).await {
+    if let Some(missing) = missing_schedule_dependency(context.cluster, schedule).await {
         let text = format!("{missing} not found in namespace {:?}", schedule.namespace);
         return Err(Error::new(Kind::NotFound, text)
             .caused_by(Setback::MissingDependency)
@@ -71,7 +73,7 @@ pub(crate) async fn schedule_objects(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> Result<Vec<ScheduleObject>, Error> {
-    let objects = context.cluster.existing_schedule_objects(name).await?;
+    let objects = existing_schedule_objects(context.cluster, name).await?;
     let Some(other) = objects.iter().find(|it| !it.is_ours) else {
         return Ok(objects);
     };

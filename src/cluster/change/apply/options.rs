@@ -4,7 +4,7 @@ use crate::cluster::change::lease_and_fencing::Fence;
 
 /// Options for creating or applying objects.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ApplyOptions<'a> {
+pub(crate) struct ApplyOptions<'a> {
     /// Takes over fields that other managers own.
     pub(crate) force: bool,
     /// Validates on the server without persisting anything.
@@ -60,7 +60,7 @@ pub(crate) enum ApplyResult {
 
 /// An object and the effect of applying it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AppliedObject {
+pub(crate) struct AppliedObject {
     /// `statefulset.apps/zk-server-1`
     pub(crate) object: String,
     /// The effect of the apply.

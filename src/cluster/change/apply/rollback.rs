@@ -11,6 +11,7 @@ use kube::api::Preconditions;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::lease_and_fencing::Fence;
+use crate::cluster::change::lease_and_fencing::check_fence;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -21,53 +22,48 @@ use crate::ensemble::store;
 use crate::manifest;
 use crate::observation::object_facts::qualified_name;
 
-impl Cluster {
-    /// A preempting change has not observed an object that was created after its announcement.
-    /// Tries to delete such an object, unless the ensemble needs it.
-    pub(super) async fn roll_back_if_preempted<K: Object>(
-        &self,
-        object: &K,
-        made: &ObjectMeta,
-        fence: Fence<'_>,
-    ) -> Result<(), Fault> {
-        let Err(fault) = self.check_fence(fence).await else {
-            return Ok(());
+/// A preempting change has not observed an object that was created after its announcement.
+/// Tries to delete such an object, unless the ensemble needs it.
+pub(super) async fn roll_back_if_preempted<K: Object>(
+    cluster: &Cluster,
+    object: &K,
+    made: &ObjectMeta,
+    fence: Fence<'_>,
+) -> Result<(), Fault> {
+    let Err(fault) = check_fence(cluster, fence).await else {
+        return Ok(());
+    };
+    // A server that was created late must not start. If it has already started, its resource
+    // version has changed and the delete fails.
+    let is_server = K::kind(&()) == StatefulSet::KIND;
+    if fault.is_stale()
+        && (is_server || !is_object_needed(cluster, fence.name, &qualified_name(object)).await)
+    {
+        let preconditions = Preconditions {
+            uid: made.uid.clone(),
+            resource_version: made.resource_version.clone(),
         };
-        // A server that was created late must not start. If it has already started, its resource
-        // version has changed and the delete fails.
-        let is_server = K::kind(&()) == StatefulSet::KIND;
-        if fault.is_stale()
-            && (is_server
-                || !self
-                    .is_object_needed(fence.name, &qualified_name(object))
-                    .await)
-        {
-            let preconditions = Preconditions {
-                uid: made.uid.clone(),
-                resource_version: made.resource_version.clone(),
-            };
-            let params = DeleteParams::background().preconditions(preconditions);
-            drop(self.api::<K>().delete(&object.name_any(), &params).await);
-        }
-        Err(fault)
+        let params = DeleteParams::background().preconditions(preconditions);
+        drop(cluster.api::<K>().delete(&object.name_any(), &params).await);
     }
+    Err(fault)
+}
 
-    /// Whether the ensemble needs the object: a concurrent run of the same command may have found
-    /// it and finished. Returns true if in doubt.
-    async fn is_object_needed(&self, name: &EnsembleName, object: &str) -> bool {
-        let Ok(map) = self.get::<ConfigMap>(&name.intent()).await else {
-            return true;
-        };
-        let change = map.as_ref().and_then(store::change);
-        match store::intent(map.as_ref()) {
-            _ if change.is_some_and(|it| it.aim.verb == Operation::Delete) => false,
-            Intent::Known(ensemble) => {
-                server_dependencies(&ensemble).iter().any(|it| it == object)
-                    || adoption_may_need(&ensemble, object)
-            }
-            Intent::Unreadable(_) => true,
-            Intent::Absent => false,
+/// Whether the ensemble needs the object: a concurrent run of the same command may have found
+/// it and finished. Returns true if in doubt.
+async fn is_object_needed(cluster: &Cluster, name: &EnsembleName, object: &str) -> bool {
+    let Ok(map) = cluster.get::<ConfigMap>(&name.intent()).await else {
+        return true;
+    };
+    let change = map.as_ref().and_then(store::change);
+    match store::intent(map.as_ref()) {
+        _ if change.is_some_and(|it| it.aim.verb == Operation::Delete) => false,
+        Intent::Known(ensemble) => {
+            server_dependencies(&ensemble).iter().any(|it| it == object)
+                || adoption_may_need(&ensemble, object)
         }
+        Intent::Unreadable(_) => true,
+        Intent::Absent => false,
     }
 }
 

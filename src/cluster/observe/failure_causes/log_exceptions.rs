@@ -29,66 +29,69 @@ const CONCURRENCY: usize = 16;
 /// The timeout for reading a log over a fast connection.
 const DEADLINE: Duration = Duration::from_secs(3);
 
-impl Cluster {
-    /// Records the exception that each server repeats while it has no quorum. Unreadable logs are
-    /// skipped.
-    pub(crate) async fn add_exceptions(&self, all: &mut [Observed]) {
-        let mut reads = Vec::new();
-        for seen in all {
-            let members = seen.members.values_mut();
-            let looking = members.filter(|it| matches!(it.probe, Probe::NotServing));
-            for pod in looking.filter_map(|it| it.pod.as_mut()) {
-                reads.push(Box::pin(self.add_exception(&seen.namespace, pod)));
-            }
-        }
-        let each = stream::iter(reads).for_each_concurrent(CONCURRENCY, |read| read);
-        each.await;
-    }
-
-    async fn add_exception(&self, namespace: &str, pod: &mut Pod) {
-        if let Some(log) = self.recent_log(namespace, pod, ELECTIONS_SECS).await {
-            pod.exception = exception::find_repeated(&log).map(str::to_owned);
+/// Records the exception that each server repeats while it has no quorum. Unreadable logs are
+/// skipped.
+pub(crate) async fn add_exceptions(cluster: &Cluster, all: &mut [Observed]) {
+    let mut reads = Vec::new();
+    for seen in all {
+        let members = seen.members.values_mut();
+        let looking = members.filter(|it| matches!(it.probe, Probe::NotServing));
+        for pod in looking.filter_map(|it| it.pod.as_mut()) {
+            reads.push(Box::pin(add_exception(cluster, &seen.namespace, pod)));
         }
     }
+    let each = stream::iter(reads).for_each_concurrent(CONCURRENCY, |read| read);
+    each.await;
+}
 
-    /// Records why an unresponsive server cannot load its key store or trust store, if that is the
-    /// cause. A server that has only just started is not examined.
-    pub(super) async fn add_store_exception(&self, namespace: &str, pod: &mut Pod, now: i64) {
-        let is_suspect = pod.security.stage().is_on() && !pod.ready && pod.is_running_stably(now);
-        if is_suspect
-            && pod.node_trouble.is_none()
-            && !pod.deleting
-            && let Some(log) = self.recent_log(namespace, pod, PROBES_SECS).await
-        {
-            let mut thrown = log.lines().rev().filter_map(exception::from_log_line);
-            pod.exception = thrown
-                .find(|it| exception::store_failure(it).is_some())
-                .map(str::to_owned);
-        }
+async fn add_exception(cluster: &Cluster, namespace: &str, pod: &mut Pod) {
+    if let Some(log) = recent_log(cluster, namespace, pod, ELECTIONS_SECS).await {
+        pod.exception = exception::find_repeated(&log).map(str::to_owned);
     }
+}
 
-    /// Returns the end of what a server logged in the last seconds, if that can be read in time.
-    pub(super) async fn recent_log(
-        &self,
-        namespace: &str,
-        pod: &Pod,
-        seconds: i64,
-    ) -> Option<String> {
-        let pods = Api::namespaced(self.client.clone(), namespace);
-        let container = Container {
-            pod: &pod.name,
-            name: &pod.container,
-        };
-        let tail = Tail {
-            lines: 1000,
-            bytes: 1 << 20,
-            since: Some(seconds),
-            previous: false,
-        };
-        let deadline = self.patience.of(DEADLINE).max(DEADLINE);
-        let log = timeout(deadline, logs::tail(&pods, container, tail)).await;
-        let log = log.ok()?.ok()?;
-        let lines = log.lines().map(|it| json_log::as_text(it.to_owned()));
-        Some(lines.collect::<Vec<String>>().join("\n"))
+/// Records why an unresponsive server cannot load its key store or trust store, if that is the
+/// cause. A server that has only just started is not examined.
+pub(super) async fn add_store_exception(
+    cluster: &Cluster,
+    namespace: &str,
+    pod: &mut Pod,
+    now: i64,
+) {
+    let is_suspect = pod.security.stage().is_on() && !pod.ready && pod.is_running_stably(now);
+    if is_suspect
+        && pod.node_trouble.is_none()
+        && !pod.deleting
+        && let Some(log) = recent_log(cluster, namespace, pod, PROBES_SECS).await
+    {
+        let mut thrown = log.lines().rev().filter_map(exception::from_log_line);
+        pod.exception = thrown
+            .find(|it| exception::store_failure(it).is_some())
+            .map(str::to_owned);
     }
+}
+
+/// Returns the end of what a server logged in the last seconds, if that can be read in time.
+pub(super) async fn recent_log(
+    cluster: &Cluster,
+    namespace: &str,
+    pod: &Pod,
+    seconds: i64,
+) -> Option<String> {
+    let pods = Api::namespaced(cluster.client.clone(), namespace);
+    let container = Container {
+        pod: &pod.name,
+        name: &pod.container,
+    };
+    let tail = Tail {
+        lines: 1000,
+        bytes: 1 << 20,
+        since: Some(seconds),
+        previous: false,
+    };
+    let deadline = cluster.patience.of(DEADLINE).max(DEADLINE);
+    let log = timeout(deadline, logs::tail(&pods, container, tail)).await;
+    let log = log.ok()?.ok()?;
+    let lines = log.lines().map(|it| json_log::as_text(it.to_owned()));
+    Some(lines.collect::<Vec<String>>().join("\n"))
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use futures::future::join_all;
 
 use crate::cluster::Cluster;
+use crate::cluster::observe::failure_causes::log_exceptions::recent_log;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
@@ -12,28 +13,24 @@ use crate::ensemble::observed::Fact;
 /// A pod repeats its reasons twice within this time (`manifest/files/secure.sh`).
 const REPORT_SECS: i64 = 70;
 
-impl Cluster {
-    /// Reads the log of each server that presents something other than its Secrets, or with
-    /// `reads_all` of each server that has TLS.
-    pub(crate) async fn add_rejected_secrets(&self, seen: &mut Observed, reads_all: bool) {
-        let members = seen
-            .members
-            .values()
-            .filter(|it| reads_all || lags_behind_secrets(seen, it));
-        let pods = members.filter_map(|it| Some((it.id, it.pod.as_ref()?)));
-        let namespace = &seen.namespace;
-        let reads = pods
-            .filter(|(_, pod)| {
-                pod.running && pod.security.tests_secrets && pod.security.tls.is_on()
-            })
-            .map(|(id, pod)| async move {
-                let log = self.recent_log(namespace, pod, REPORT_SECS).await;
-                Some((id, rejections(&log?)))
-            });
-        let all: BTreeMap<_, _> = join_all(reads).await.into_iter().flatten().collect();
-        if !all.is_empty() {
-            seen.inspection.rejected_secrets = Fact::Known(all);
-        }
+/// Reads the log of each server that presents something other than its Secrets, or with
+/// `reads_all` of each server that has TLS.
+pub(crate) async fn add_rejected_secrets(cluster: &Cluster, seen: &mut Observed, reads_all: bool) {
+    let members = seen
+        .members
+        .values()
+        .filter(|it| reads_all || lags_behind_secrets(seen, it));
+    let pods = members.filter_map(|it| Some((it.id, it.pod.as_ref()?)));
+    let namespace = &seen.namespace;
+    let reads = pods
+        .filter(|(_, pod)| pod.running && pod.security.tests_secrets && pod.security.tls.is_on())
+        .map(|(id, pod)| async move {
+            let log = recent_log(cluster, namespace, pod, REPORT_SECS).await;
+            Some((id, rejections(&log?)))
+        });
+    let all: BTreeMap<_, _> = join_all(reads).await.into_iter().flatten().collect();
+    if !all.is_empty() {
+        seen.inspection.rejected_secrets = Fact::Known(all);
     }
 }
 

@@ -16,13 +16,11 @@ const EXEMPT: [&str; 6] = [
     "openshift-node",
 ];
 
-impl Cluster {
-    /// Uses API discovery, which every authenticated user may read.
-    pub(crate) async fn assigns_user_ids(&self) -> Result<bool, Fault> {
-        if EXEMPT.contains(&self.namespace.as_str()) {
-            return Ok(false);
-        }
-        let groups = self.client.list_api_groups().await?.groups;
-        Ok(groups.iter().any(|group| group.name == SECURITY_GROUP))
+/// Uses API discovery, which every authenticated user may read.
+pub(crate) async fn assigns_user_ids(cluster: &Cluster) -> Result<bool, Fault> {
+    if EXEMPT.contains(&cluster.namespace.as_str()) {
+        return Ok(false);
     }
+    let groups = cluster.client.list_api_groups().await?.groups;
+    Ok(groups.iter().any(|group| group.name == SECURITY_GROUP))
 }

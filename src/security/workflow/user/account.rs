@@ -5,8 +5,11 @@ use std::time::Duration;
 use k8s_openapi::api::core::v1::Secret;
 use serde_json::json;
 
+use crate::cluster::observe::client_secrets::for_client;
+use crate::cluster::observe::security_state;
 use crate::cluster::observe::user_logins::Logins;
 use crate::cluster::observe::user_logins::summarize;
+use crate::cluster::observe::user_logins::try_sasl_logins;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_intent;
 use crate::engine::refusal_hints::Attempt;
@@ -93,9 +96,12 @@ impl<'a> Account<'a> {
     ) -> Result<Box<Self>, Error> {
         let (cluster, name, user) = (context.cluster, &change.name, change.goal.user.as_str());
         let secret_name = name.user_secret(user);
-        let mut secrets = cluster
-            .secrets(&cluster.namespace, [secret_name.clone(), name.identity()])
-            .await?;
+        let mut secrets = security_state::secrets(
+            cluster,
+            &cluster.namespace,
+            [secret_name.clone(), name.identity()],
+        )
+        .await?;
         let secret = secrets.remove(&secret_name);
         let identity = secrets.remove(&name.identity()).ok_or_else(|| {
             Error::new(
@@ -109,7 +115,7 @@ impl<'a> Account<'a> {
         let mut records = registry.clients(name);
         records.retain(|it| change.goal.action == UserAction::Delete && it.user == user);
         for record in records {
-            let found = cluster.for_client(&record).get(&record.name).await;
+            let found = for_client(cluster, &record).get(&record.name).await;
             let is_own =
                 |it: &Secret| client_secret::matches(it, &cluster.namespace, name, &record);
             if record.namespace.is_none() {
@@ -185,10 +191,7 @@ impl<'a> Account<'a> {
             && Some(credential_secrets::password_revision(secret)) == revision
             && self.change.goal.action != UserAction::Delete
         {
-            let logins = self
-                .context
-                .cluster
-                .try_sasl_logins(seen, user, secret, Logins::All);
+            let logins = try_sasl_logins(self.context.cluster, seen, user, secret, Logins::All);
             state.refusing = refusing(&logins.await);
         }
         state

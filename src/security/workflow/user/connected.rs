@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::cluster::observe::connected_clients;
+use crate::cluster::observe::connected_clients::pod_with_address;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::log_lines;
@@ -21,7 +23,7 @@ pub(crate) async fn sasl_clients(
         let hidden = seen
             .launches
             .setting_that_hides(&pod.name, &log_lines::SASL_LOGIN);
-        match cluster.sasl_clients(pod, user, hidden.is_none()).await {
+        match connected_clients::sasl_clients(cluster, pod, user, hidden.is_none()).await {
             Some(found) => {
                 for (address, is_logged) in found {
                     *addresses.entry(address).or_default() |= is_logged;
@@ -37,7 +39,7 @@ pub(crate) async fn sasl_clients(
     let mut addresses = Vec::from_iter(addresses);
     addresses.sort_by_key(|(_, is_logged)| !is_logged);
     for &(address, is_logged) in addresses.iter().take(MAX_NAMED) {
-        let client = match cluster.pod_with_address(address).await {
+        let client = match pod_with_address(cluster, address).await {
             Some(pod) => format!("{address} (pod {pod})"),
             None => address.to_string(),
         };

@@ -6,6 +6,12 @@ use k8s_openapi::api::core::v1::Secret;
 use tokio::time::Instant;
 
 use crate::cluster::Fault;
+use crate::cluster::change::lease_and_fencing::check_fence;
+use crate::cluster::change::secret_writes::delete_secret;
+use crate::cluster::change::secret_writes::mark_user_deleting;
+use crate::cluster::change::secret_writes::record_applied_ids;
+use crate::cluster::change::secret_writes::set_user_listed;
+use crate::cluster::change::secret_writes::write_secret;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::driver::control_loop::Decision;
@@ -90,12 +96,7 @@ impl<'a> UserReconciler<'a> {
 
     async fn require_lease(&self) -> Result<(), Error> {
         let id = self.lease.id();
-        match self
-            .context
-            .cluster
-            .check_fence(self.lease.fence_token(&id))
-            .await
-        {
+        match check_fence(self.context.cluster, self.lease.fence_token(&id)).await {
             Err(fault) if fault.is_stale() => {
                 Err(preempted_error(self.context, &self.change.name, ACTION).await)
             }
@@ -120,18 +121,13 @@ impl<'a> UserReconciler<'a> {
         let new = credential_secrets::user(&account.ensemble, account.user, "", 0);
         let existing = account.secret.as_ref();
         let desired = with_values(existing.unwrap_or(&new), values);
-        self.secret = Some(
-            self.context
-                .cluster
-                .write_secret(existing, &desired)
-                .await?,
-        );
+        self.secret = Some(write_secret(self.context.cluster, existing, &desired).await?);
         Ok(())
     }
 
     async fn delete(&self, secrets: &[Secret]) -> Result<(), Fault> {
         for secret in secrets {
-            self.context.cluster.delete_secret(secret).await?;
+            delete_secret(self.context.cluster, secret).await?;
         }
         Ok(())
     }
@@ -141,9 +137,7 @@ impl<'a> UserReconciler<'a> {
         if lost.is_empty() || account.state.applied != AppliedPassword::Unrecorded {
             return Ok(());
         }
-        cluster
-            .record_applied_ids(&account.identity, account.user, lost, None)
-            .await
+        record_applied_ids(cluster, &account.identity, account.user, lost, None).await
     }
 
     /// The inner result is that of a conditional write.
@@ -165,31 +159,29 @@ impl<'a> UserReconciler<'a> {
         Ok(match step {
             UserStep::Register | UserStep::Unregister => {
                 let is_listed = step == UserStep::Register;
-                cluster
-                    .set_user_listed(
-                        &change.name,
-                        &account.identity,
-                        account.user,
-                        &account.digest_ids(),
-                        is_listed,
-                    )
-                    .await
+                set_user_listed(
+                    cluster,
+                    &change.name,
+                    &account.identity,
+                    account.user,
+                    &account.digest_ids(),
+                    is_listed,
+                )
+                .await
             }
             UserStep::MarkDeleting => {
-                cluster
-                    .mark_user_deleting(&account.identity, account.user)
-                    .await
+                mark_user_deleting(cluster, &account.identity, account.user).await
             }
             UserStep::RecordPassword => {
                 let id = account.digest_id(PASSWORD);
-                cluster
-                    .record_applied_ids(
-                        &account.identity,
-                        account.user,
-                        id.as_slice(),
-                        account.digest_id(PREVIOUS_PASSWORD).as_deref(),
-                    )
-                    .await
+                record_applied_ids(
+                    cluster,
+                    &account.identity,
+                    account.user,
+                    id.as_slice(),
+                    account.digest_id(PREVIOUS_PASSWORD).as_deref(),
+                )
+                .await
             }
             UserStep::StorePassword => {
                 self.write(account, &[(PASSWORD, Some(&new_password()?)), revision])

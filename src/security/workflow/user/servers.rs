@@ -1,7 +1,9 @@
 //! Makes the servers load a user's SASL login, and verifies the result as a client.
 
 use crate::cluster::change::compare::CompareMethod;
+use crate::cluster::change::compare::compare;
 use crate::cluster::observe::user_logins::Logins;
+use crate::cluster::observe::user_logins::try_sasl_logins;
 use crate::cluster::server::logins::Login;
 use crate::engine::client_session::describe_session_error;
 use crate::engine::client_session::open_any_session;
@@ -102,7 +104,7 @@ pub(super) async fn require_restartable(
         let method = CompareMethod::DryRun {
             force: change.force_conflicts,
         };
-        Box::pin(context.cluster.compare(&trial, method)).await?;
+        Box::pin(compare(context.cluster, &trial, method)).await?;
     }
     // The update checks the pods once this Secret exists.
     let own = Reference::Secret(account.secret_name.clone());
@@ -188,10 +190,7 @@ pub(super) async fn log_in(account: &Account<'_>, path: Option<&str>) -> Result<
         .as_ref()
         .filter(|_| account.state.sasl.is_some())
     {
-        let results = context
-            .cluster
-            .try_sasl_logins(seen, user, secret, Logins::All)
-            .await;
+        let results = try_sasl_logins(context.cluster, seen, user, secret, Logins::All).await;
         for id in seen.members.keys() {
             match results.get(id) {
                 Some(Ok(true)) => {}
