@@ -7,6 +7,7 @@ pub(crate) mod shell;
 pub(crate) mod wording;
 
 use std::cell::RefCell;
+use std::cmp::Ordering;
 use std::fmt;
 use std::fmt::Display;
 use std::fmt::Write as _;
@@ -33,11 +34,12 @@ macro_rules! text {
 }
 pub(crate) use text;
 
-/// Words for the user. Only a [`Wording`] turns them into a string.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+/// Words for the user. Only a [`Wording`] turns them into a string. Texts compare as a user of flags
+/// reads them, however they were built.
+#[derive(Clone, Debug, Default)]
 pub struct Text(Vec<Part>);
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug)]
 enum Part {
     Plain(String),
     /// The flags that end a suggested command.
@@ -114,16 +116,31 @@ impl Text {
 }
 
 impl<T: Into<Self>> AddAssign<T> for Text {
-    /// Merges adjacent plain parts, so that the same words are always equal.
     fn add_assign(&mut self, other: T) {
-        for part in other.into().0 {
-            match (self.0.last_mut(), part) {
-                (Some(Part::Plain(last)), Part::Plain(next)) => last.push_str(&next),
-                (_, part) => self.0.push(part),
-            }
-        }
+        self.0.extend(other.into().0);
     }
 }
+
+impl Ord for Text {
+    fn cmp(&self, other: &Self) -> Ordering {
+        let wording = Wording::default().in_namespace("NAMESPACE");
+        self.render(&wording).cmp(&other.render(&wording))
+    }
+}
+
+impl PartialOrd for Text {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl PartialEq for Text {
+    fn eq(&self, other: &Self) -> bool {
+        self.cmp(other).is_eq()
+    }
+}
+
+impl Eq for Text {}
 
 impl<T: Into<Self>> Add<T> for Text {
     type Output = Self;
@@ -242,5 +259,10 @@ mod tests {
     fn the_same_words_are_equal_however_they_were_joined() {
         assert_eq!(text!("a{}{}", "", "b") + "c", Text::from("abc"));
         assert_eq!(Text::join([""; 1], ", ").non_empty(), None);
+        let command = |scope| Text::command("kubectl zk update zk", scope);
+        let advice = Text::flags_or_file(command(Scope::Namespace), "edit the file");
+        assert_eq!(advice, command(Scope::Namespace));
+        assert_ne!(advice, command(Scope::Cluster));
+        assert!(advice < Text::from("kubectl zk update zk -o json"));
     }
 }

@@ -74,7 +74,7 @@ const ASSUMPTIONS: &[Assumption] = &[
 pub(crate) struct Violation {
     pub(crate) what: String,
     pub(crate) servers: BTreeSet<ServerId>,
-    /// The commands that make it hold, without a namespace.
+    /// The commands that make it hold.
     pub(crate) cures: BTreeSet<Text>,
 }
 

@@ -31,7 +31,7 @@ pub(crate) struct Wording {
 }
 
 /// What a suggested command acts on, which determines the flags that it gets.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Scope {
     Namespace,
     Cluster,
