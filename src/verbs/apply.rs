@@ -149,7 +149,7 @@ async fn apply(context: &Context<'_>, file: &EnsembleFile, args: &ApplyArgs) -> 
     };
     context.ui.reword(|it| {
         it.namespace = Some(context.cluster.namespace.clone());
-        (it.notation, it.limited_force) = (notation, None);
+        it.notation = notation;
     });
     let (changes, result) = Box::pin(rounds::run(
         context,

@@ -298,6 +298,7 @@ impl Run<'_> {
 
     /// Returns whether the run is over.
     async fn round(&mut self) -> Result<bool, Error> {
+        self.context.ui.reword(|it| it.limited_force = None);
         let Self {
             context,
             file,
