@@ -14,6 +14,7 @@ use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::server_stage::Stage;
+use crate::text::wording::Wording;
 use crate::ui::Cell;
 use crate::ui::Tone;
 use crate::ui::format::units;
@@ -78,7 +79,7 @@ pub(crate) struct ServerStatus {
 }
 
 impl ServerStatus {
-    pub(crate) fn new(seen: &Observed, member: &Member) -> Self {
+    pub(crate) fn new(seen: &Observed, member: &Member, wording: &Wording) -> Self {
         let answer = member.answer();
         let monitor = answer.and_then(|answer| answer.monitor.as_ref());
         let pod = member.pod.as_ref();
@@ -90,7 +91,7 @@ impl ServerStatus {
             state: state(&elsewhere.map_or_else(|| member.stage(), |_| Stage::Unknown)),
             reason: elsewhere
                 .map(|host| format!("it runs outside this namespace, at {host}"))
-                .or_else(|| reason(seen, member)),
+                .or_else(|| reason(seen, member, wording)),
             member: membership(seen, member),
             pod: pod.map(|pod| pod.name.clone()),
             ready: pod.is_some_and(|pod| pod.ready),
@@ -178,10 +179,12 @@ fn state(stage: &Stage) -> String {
     }
 }
 
-fn reason(seen: &Observed, member: &Member) -> Option<String> {
+fn reason(seen: &Observed, member: &Member, wording: &Wording) -> Option<String> {
     match &member.probe {
         Probe::Forbidden(right) => Some(right.to_string()),
-        _ => member.trouble(seen).map(|trouble| trouble.what),
+        _ => member
+            .trouble(seen)
+            .map(|trouble| trouble.description().render(wording)),
     }
 }
 

@@ -171,7 +171,7 @@ impl EnsembleStatus {
             servers: seen
                 .members
                 .values()
-                .map(|member| ServerStatus::new(seen, member))
+                .map(|member| ServerStatus::new(seen, member, wording))
                 .collect(),
             findings: health.findings.iter().map(symptom).collect(),
             next_step: step
