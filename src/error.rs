@@ -70,7 +70,7 @@ pub enum Kind {
     Internal,
 }
 
-/// A command's failure, with hints. Printed by `Ui::error`.
+/// A command's failure, with hints.
 #[derive(Debug)]
 pub struct Error {
     /// The category of the failure.
@@ -197,7 +197,8 @@ impl ToText for Error {
     }
 }
 
-/// An error that has caused another. Its hints are dropped.
+/// An error that has caused another. Its hints are dropped, and its message must not have a
+/// command, which would name no cluster.
 #[derive(Debug, thiserror::Error)]
 #[error("{message}")]
 struct Cause {

@@ -20,7 +20,7 @@ use crate::text::wording::Scope;
 use crate::text::wording::Wording;
 
 /// Builds a [`Text`] like `format!`. A typed value must be an argument for `{}`, and only a plain
-/// one can be captured, as in `{name}`.
+/// one can be captured, as in `{name}`. Only a captured value can have a width or a precision.
 macro_rules! text {
     ($template:literal $(, $argument:expr)* $(,)?) => {
         match $crate::text::Draft::default() {

@@ -300,8 +300,8 @@ impl BackupCapture<'_> {
         };
         let command = disk_command(self.name, &leader.pod, directories);
         error.hint(text!(
-            "back up the server's files instead, and add any flags such as -o or --encrypt-to: \
-             {}",
+            "back up the server's files instead, and add any flags such as -o \
+             or --encrypt-to: {}",
             command
         ))
     }

@@ -304,9 +304,7 @@ impl Fault {
                 .purpose("check the server's name")
                 .in_cluster(),
             Self::Tls(detail) => {
-                return connection_hints::tls(detail)
-                    .map(str::to_owned)
-                    .map(Text::from);
+                return connection_hints::tls(detail).map(Text::from);
             }
             Self::Unconnected(detail) | Self::Cut(detail) => {
                 return connection_hints::connection(detail);

@@ -40,8 +40,8 @@ fn warn(context: &Context<'_>, name: &EnsembleName) {
          will undo it or refuse to run"
     ));
     context.ui.hint(&text!(
-        "to manage the ensemble by hand, stop applying the file or uninstall its chart, and run: \
-         {}",
+        "to manage the ensemble by hand, stop applying the file or uninstall its chart, \
+         and run: {}",
         end
     ));
 }

@@ -15,7 +15,7 @@ use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::change::lease_and_fencing::check_fence;
 use crate::cluster::change::lease_and_fencing::current_user;
-use crate::cluster::change::lease_and_fencing::has_ended;
+use crate::cluster::change::lease_and_fencing::has_change_ended;
 use crate::cluster::change::lease_and_fencing::replace_announced;
 use crate::cluster::change::secret_writes::fence_secret;
 use crate::cluster::change::write_desired_state::Written;
@@ -395,7 +395,7 @@ impl<'a> ChangeLease<'a> {
             return self.is_held_in(seen);
         }
         let id = self.id();
-        !has_ended(self.context.cluster, Some(self.fence_token(&id))).await
+        !has_change_ended(self.context.cluster, Some(self.fence_token(&id))).await
     }
 
     /// Returns true if the API server confirms that the lease is still held.

@@ -24,7 +24,6 @@ use crate::text::text;
 pub(crate) struct ObjectName {
     kind: &'static str,
     ensemble: String,
-
     server: Option<ServerId>,
 }
 
@@ -41,7 +40,6 @@ impl ObjectName {
         Some(Self {
             kind,
             ensemble: seen.name.to_string(),
-
             server,
         })
     }

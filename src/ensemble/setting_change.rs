@@ -147,7 +147,7 @@ impl SettingChange {
     pub(crate) fn command(&self, name: &EnsembleName) -> Suggestion {
         let scales = self.edits.iter().any(|(name, _)| name.flag == "replicas");
         let verb = if scales { "scale" } else { "update" };
-        let mut words = vec![command!("kubectl zk {} {}", verb, name).unscoped()];
+        let mut words = vec![command!("kubectl zk {} {}", verb, name).line()];
         words.extend(self.flags());
         Suggestion::quoted(words.join(" ")).args(self.consents.iter().map(|it| it.flag()))
     }

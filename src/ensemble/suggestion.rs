@@ -100,8 +100,8 @@ impl Suggestion {
         self.args(["-n", namespace]).scoped(Scope::Helm)
     }
 
-    /// Returns the line of a command that reaches no cluster, or that is stored.
-    pub(crate) fn unscoped(&self) -> String {
+    /// Returns the bare line, without a purpose, a namespace or connection flags.
+    pub(crate) fn line(&self) -> String {
         self.line.clone()
     }
 

@@ -176,7 +176,8 @@ async fn diff_files(
         .enumerate()
     {
         ui.reword(|it| {
-            (it.namespace, it.notation) = (Some(cluster.namespace.clone()), Notation::File);
+            it.namespace = Some(cluster.namespace.clone());
+            it.notation = Notation::File;
         });
         let context = &Context { ui, cluster };
         let view = Box::pin(diff_file(context, file, naming(&args.output))).await?;

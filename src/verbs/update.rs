@@ -22,6 +22,7 @@ use crate::plan::unattended::WaitLimits;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
+use crate::text::Text;
 pub(crate) use crate::verbs::update::args::UpdateArgs;
 pub(crate) use crate::verbs::update::desired_state::desired_ensemble;
 use crate::workflow::admission::restarted_pods::MissingRights;
@@ -116,12 +117,7 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
     result.map_err(|mut error| {
         // On its own, that cure would become the update that `--undo` reverts.
         let cure = DISRUPTION_BUDGET.set(false).command(&first.name);
-        if undo
-            && error
-                .hints
-                .iter()
-                .any(|it| it.unscoped() == cure.unscoped())
-        {
+        if undo && error.hints.contains(&Text::from(&cure)) {
             let both = cure
                 .args(["--undo"])
                 .arg_if(options.replace_disks, "--replace-disks");

@@ -11,7 +11,7 @@ use crate::cluster::change::secret_writes::delete_secret;
 use crate::cluster::change::secret_writes::edit_registry;
 use crate::cluster::change::secret_writes::register_secrets;
 use crate::cluster::observe::client_secrets::client_secrets;
-use crate::cluster::observe::client_secrets::for_client;
+use crate::cluster::observe::client_secrets::in_client_namespace;
 use crate::cluster::observe::client_secrets::secret_registry;
 use crate::cluster::observe::security_state::TlsSecrets;
 use crate::cluster::observe::security_state::tls_secrets;
@@ -192,7 +192,7 @@ pub(crate) async fn current(
     }
     let mut registered = secret_registry(context.cluster, &seen.name).await?;
     for record in std::mem::take(&mut registered.custom) {
-        let found = for_client(context.cluster, &record)
+        let found = in_client_namespace(context.cluster, &record)
             .get::<Secret>(&record.name)
             .await;
         if matches!(found, Ok(None)) {

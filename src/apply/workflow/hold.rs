@@ -258,8 +258,8 @@ pub(super) fn error(seen: &Observed, held: &Held) -> Error {
         .any(|it| held.fields.contains_key(&it.field()))
     {
         error = error.hint(text!(
-            "the disks have changed, and a repeated run does not replace them, even with \
-             {}",
+            "the disks have changed, and a repeated run does not replace them, \
+             even with {}",
             ReplaceDisks
         ));
     }

@@ -148,7 +148,7 @@ pub(crate) async fn check_optional_fence(
 
 /// Whether the change is known to be no longer announced. A conflict on a write does not prove
 /// that, because it may have other causes.
-pub(crate) async fn has_ended(cluster: &Cluster, fence: Option<Fence<'_>>) -> bool {
+pub(crate) async fn has_change_ended(cluster: &Cluster, fence: Option<Fence<'_>>) -> bool {
     check_optional_fence(cluster, fence)
         .await
         .is_err_and(|fault| fault.is_stale())

@@ -37,7 +37,10 @@ pub(crate) enum Provisioning {
     NoClass,
 }
 
-pub(crate) async fn provisioning(cluster: &Cluster, class: &str) -> Result<Provisioning, Fault> {
+pub(crate) async fn class_provisioning(
+    cluster: &Cluster,
+    class: &str,
+) -> Result<Provisioning, Fault> {
     let api = Api::<StorageClass>::all(cluster.client.clone());
     let all = lists::list(&api, &ListParams::default()).await?;
     Ok(match all.iter().find(|it| it.name_any() == class) {

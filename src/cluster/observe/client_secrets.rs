@@ -33,7 +33,7 @@ pub(crate) async fn secret_registry(
 }
 
 /// Returns a handle for the namespace of a client Secret.
-pub(crate) fn for_client(cluster: &Cluster, record: &ClientRecord) -> Cluster {
+pub(crate) fn in_client_namespace(cluster: &Cluster, record: &ClientRecord) -> Cluster {
     cluster.in_namespace(record.namespace.as_ref().unwrap_or(&cluster.namespace))
 }
 

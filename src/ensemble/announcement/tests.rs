@@ -51,13 +51,13 @@ fn each_change_has_a_description_and_a_resume_command() {
         let aim = aim(text);
         assert_eq!(aim.describe_progress(), what);
         assert_eq!(
-            aim.suggestion(&name).map(|it| it.unscoped()),
+            aim.suggestion(&name).map(|it| it.line()),
             Some(format!("kubectl zk {command}"))
         );
     }
     let newer = aim(r#"{"verb":"adopt","more":1}"#);
     assert_eq!(
-        (newer.verb, newer.suggestion(&name).map(|it| it.unscoped())),
+        (newer.verb, newer.suggestion(&name).map(|it| it.line())),
         (Operation::Other, None)
     );
 }

@@ -221,20 +221,17 @@ mod tests {
         };
         assert_eq!(
             revert_suggestion(&to(5), &seen)
-                .map(|it| it.unscoped())
+                .map(|it| it.line())
                 .as_deref(),
             Some("kubectl zk scale zk --replicas 3")
         );
+        assert_eq!(revert_suggestion(&to(3), &seen).map(|it| it.line()), None);
         assert_eq!(
-            revert_suggestion(&to(3), &seen).map(|it| it.unscoped()),
-            None
-        );
-        assert_eq!(
-            revert_suggestion(&ChangeGoal::of(Operation::Restart), &seen).map(|it| it.unscoped()),
+            revert_suggestion(&ChangeGoal::of(Operation::Restart), &seen).map(|it| it.line()),
             None
         );
         let unwritten =
-            revert_suggestion(&ChangeGoal::of(Operation::Update), &seen).map(|it| it.unscoped());
+            revert_suggestion(&ChangeGoal::of(Operation::Update), &seen).map(|it| it.line());
         assert_eq!(unwritten, None, "it would undo the update before");
     }
 }

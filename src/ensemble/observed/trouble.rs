@@ -24,6 +24,7 @@ use crate::ensemble::observed::live_objects::reset_ordinals_command;
 use crate::ensemble::observed::trouble::error_cause_extraction::DataLoadError;
 use crate::ensemble::suggestion::command;
 use crate::text::Text;
+use crate::text::text;
 
 /// Seconds for which a pod may normally lack a node or a container. The scheduler also reports
 /// "unschedulable" briefly while it waits for a volume or for another pod to terminate.
@@ -69,12 +70,10 @@ impl Trouble {
 
     /// Returns the reason with its advice.
     pub(crate) fn description(&self) -> Text {
-        Text::join(
-            [Text::from(&self.what)]
-                .into_iter()
-                .chain(self.advice.clone()),
-            "; ",
-        )
+        match &self.advice {
+            Some(advice) => text!("{}; {}", self.what, advice),
+            None => Text::from(&self.what),
+        }
     }
 }
 

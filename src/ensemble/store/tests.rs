@@ -5,7 +5,7 @@ use crate::ensemble::announcement::Operation;
 
 fn command(change: &Announcement) -> String {
     let command = change.aim.suggestion(&"zk".parse().unwrap()).unwrap();
-    command.unscoped().replace("kubectl zk ", "")
+    command.line().replace("kubectl zk ", "")
 }
 
 fn earlier(verb: &str, wish: &str) -> Value {

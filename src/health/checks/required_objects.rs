@@ -303,8 +303,7 @@ pub(super) fn active_members(seen: &Observed) -> impl Iterator<Item = &Member> {
 
 /// Returns the command that recreates missing objects and reverts external edits.
 pub(super) fn reconcile_command(seen: &Observed) -> Text {
-    let update = command!("kubectl zk update {} --force-conflicts", seen.name);
-    update.into()
+    command!("kubectl zk update {} --force-conflicts", seen.name).into()
 }
 
 pub(super) const NO_POLICY: Rule = Rule {

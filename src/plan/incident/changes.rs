@@ -58,7 +58,7 @@ pub(super) fn failed_update(seen: &Observed) -> Option<NextStep> {
     }
     step.cause = text!("an update has failed: {}", step.cause);
     let fix = member.trouble(seen).and_then(|it| it.fix);
-    let (other, command) = match fix.filter(|it| it.unscoped().starts_with(&update.unscoped())) {
+    let (other, command) = match fix.filter(|it| it.unscoped().starts_with(&update.line())) {
         Some(fix) => ("correct the settings", fix),
         None if seen.has_dropped_out(member) => (
             "if the settings were not the cause, continue the update",

@@ -87,8 +87,9 @@ pub(super) fn has_other_fault(seen: &Observed) -> bool {
 
 /// Waits for the servers only if they can all start.
 pub(super) fn create(seen: &Observed) -> Text {
-    let create = recreate_command(seen).arg_if(has_other_fault(seen), "--no-wait");
-    create.into()
+    recreate_command(seen)
+        .arg_if(has_other_fault(seen), "--no-wait")
+        .into()
 }
 
 /// Gives up the data. `delete` asks first.

@@ -113,7 +113,7 @@ pub(super) fn gravest(seen: &Observed) -> Option<NextStep> {
 
 fn diagnosis(found: Finding) -> Option<NextStep> {
     let fix = found.fix?;
-    // Where a file manages the ensemble, the fix may be an edit.
+    // Where a file manages the ensemble, the fix may be an edit. `apply` shows some commands as edits too.
     let step = if fix.unscoped().starts_with("kubectl ") {
         NextStep::new(
             found.what,

@@ -5,7 +5,7 @@ use k8s_openapi::api::core::v1::Secret;
 use crate::cluster::Fault;
 use crate::cluster::change::secret_writes::edit_registry;
 use crate::cluster::change::secret_writes::send_secret;
-use crate::cluster::observe::client_secrets::for_client;
+use crate::cluster::observe::client_secrets::in_client_namespace;
 use crate::cluster::observe::security_state::TlsSecrets;
 use crate::cluster::observe::security_state::registered_secrets;
 use crate::engine::Context;
@@ -104,7 +104,7 @@ pub(crate) async fn existing_secret(
     record: &ClientRecord,
 ) -> Result<Option<Secret>, Error> {
     let (home, name) = (&context.cluster.namespace, &ensemble.name);
-    let target = for_client(context.cluster, record);
+    let target = in_client_namespace(context.cluster, record);
     let existing: Option<Secret> = target
         .get(&record.name)
         .await
@@ -165,7 +165,7 @@ pub(crate) async fn write_secret(
     let mut secret = files.stored_in(existing.as_ref().unwrap_or(&empty));
     let annotations = secret.metadata.annotations.get_or_insert_default();
     annotations.insert(WITHOUT_USER.to_owned(), (!has_user).to_string());
-    let target = for_client(cluster, record);
+    let target = in_client_namespace(cluster, record);
     let send = async |is_trial| {
         let sent = Box::pin(send_secret(&target, existing.as_ref(), &secret, is_trial)).await;
         sent.map(drop).map_err(|it| access_error(record, it))

@@ -124,8 +124,9 @@ fn walk(
     let Some(node) = found else {
         let text = format!("{} has no znode {path:?}", file.name());
         let show = command!("kubectl zk backup show {}", file.path.to_string_lossy());
-        return Err(Error::new(Kind::NotFound, text)
-            .hint(format!("to see what it has: {}", show.unscoped())));
+        return Err(
+            Error::new(Kind::NotFound, text).hint(format!("to see what it has: {}", show.line()))
+        );
     };
     let acl = lists.remove(&node.acl);
     Ok(RequestedZnode {

@@ -324,8 +324,8 @@ fn print_incidents(
         ui.status("other incidents, with the arguments of restore that undo them:");
     }
     for incident in rest.iter().take(others) {
-        let line = undo(incident).unscoped();
-        let arguments = line.strip_prefix(&restore().unscoped()).unwrap_or(&line);
+        let line = undo(incident).line();
+        let arguments = line.strip_prefix(&restore().line()).unwrap_or(&line);
         ui.status(&format!("  {incident}:{arguments}"));
     }
     if others < rest.len() {

@@ -359,8 +359,8 @@ fn check_heap(change: &PodChange<'_>, id: ServerId, admitted: &Pod) -> Option<Ob
              {heap}Mi"
         ),
         hint: text!(
-            "have the webhook or policy that sets the limit changed, or update the ensemble with \
-             {}",
+            "have the webhook or policy that sets the limit changed, or update the \
+             ensemble with {}",
             MEMORY.set(&limit)
         ),
     })

@@ -10,7 +10,7 @@ use crate::cluster::change::apply::one_object::check_fence_before_apply;
 use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
-use crate::cluster::change::lease_and_fencing::has_ended;
+use crate::cluster::change::lease_and_fencing::has_change_ended;
 use crate::cluster::change::seal_copy::set_seal_copy;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
@@ -87,7 +87,9 @@ pub(super) async fn apply_objects(
         rest = apply_servers(context.cluster, found, made, apply_options).await;
     }
     let rest = match rest {
-        Err(fault) if fault.is_stale() && has_ended(context.cluster, apply_options.held).await => {
+        Err(fault)
+            if fault.is_stale() && has_change_ended(context.cluster, apply_options.held).await =>
+        {
             return Ok(None);
         }
         rest => rest.map_err(|fault| partial_creation_error(found, fault, apply_options))?,

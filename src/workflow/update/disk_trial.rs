@@ -13,9 +13,9 @@ use crate::cluster::change::disk_move::class_of;
 use crate::cluster::change::disk_move::storage_differences;
 use crate::cluster::change::trials::Provisioning;
 use crate::cluster::change::trials::bindable_volumes;
+use crate::cluster::change::trials::class_provisioning;
 use crate::cluster::change::trials::is_trial_gone;
 use crate::cluster::change::trials::is_trial_provisioned;
-use crate::cluster::change::trials::provisioning;
 use crate::engine::Context;
 use crate::engine::last_transient_fault::LastTransientFault;
 use crate::engine::lease::ChangeLease;
@@ -95,7 +95,7 @@ pub(super) async fn prepare(
         return Err(refusal(name, &why).hint(command!("kubectl describe resourcequota")));
     }
     let class = class_of(&admitted).unwrap_or_default();
-    let provisioning = provisioning(cluster, class).await;
+    let provisioning = class_provisioning(cluster, class).await;
     let provisioning = if_permitted(context, "the StorageClass has a provisioner", provisioning)?;
     let is_class_unknown = provisioning.is_none();
     if has_manual_volumes(context, name, provisioning, (class, size), old.len()).await? {

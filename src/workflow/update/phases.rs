@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::lease_and_fencing;
 use crate::cluster::change::lease_and_fencing::FenceScope;
-use crate::cluster::change::lease_and_fencing::has_ended;
+use crate::cluster::change::lease_and_fencing::has_change_ended;
 use crate::cluster::change::update;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
@@ -438,7 +438,7 @@ async fn remove_old_configs(
     let (cluster, id) = (context.cluster, lease.id());
     let held = lease.fence_token(&id);
     match update::remove_old_configs(cluster, desired, held).await {
-        Err(fault) if fault.is_stale() && has_ended(cluster, Some(held)).await => {}
+        Err(fault) if fault.is_stale() && has_change_ended(cluster, Some(held)).await => {}
         removed => return Ok(removed?),
     }
     match lease_and_fencing::announced(cluster, &desired.name).await {

@@ -166,10 +166,14 @@ fn helm_steps(
     if endangered.iter().any(|(it, user)| {
         it.kind == "NetworkPolicy" && *user == format!("ensemble {}", ensemble.name)
     }) {
-        steps.push(command!("kubectl zk update {} --network-policy=open", ensemble.name).purpose(
-                "let the ensemble's own policy admit the clients, and add --allow-from to admit \
-                 only some",
-            ).into());
+        steps.push(
+            command!("kubectl zk update {} --network-policy=open", ensemble.name)
+                .purpose(
+                    "let the ensemble's own policy admit the clients, and add --allow-from \
+ to admit only some",
+                )
+                .into(),
+        );
     }
     steps.push(
         command!(

@@ -18,7 +18,7 @@ use crate::backup::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::backup::workflow::restore::safety_backup;
 use crate::backup::workflow::restore::settings_for_data;
 use crate::backup::workflow::restore::step_report::StepReport;
-use crate::cluster::change::lease_and_fencing::has_ended;
+use crate::cluster::change::lease_and_fencing::has_change_ended;
 use crate::cluster::change::restore_disk::helper_pod;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
@@ -295,7 +295,7 @@ impl InPlaceRestore<'_> {
             // deletes it.
             drop(fill.delete_pod(false).await);
             let id = lease.id();
-            has_ended(self.context.cluster, Some(lease.fence_token(&id))).await
+            has_change_ended(self.context.cluster, Some(lease.fence_token(&id))).await
         };
         let is_overtaken = tokio::time::timeout(CLEANUP_TIMEOUT, tidy_up).await == Ok(true);
         Err(self.with_recovery_hints(error, &lease.change(), seen, is_overtaken))

@@ -5,7 +5,7 @@ use std::time::Duration;
 use k8s_openapi::api::core::v1::Secret;
 use serde_json::json;
 
-use crate::cluster::observe::client_secrets::for_client;
+use crate::cluster::observe::client_secrets::in_client_namespace;
 use crate::cluster::observe::security_state;
 use crate::cluster::observe::user_logins::Logins;
 use crate::cluster::observe::user_logins::summarize;
@@ -115,7 +115,9 @@ impl<'a> Account<'a> {
         let mut records = registry.clients(name);
         records.retain(|it| change.goal.action == UserAction::Delete && it.user == user);
         for record in records {
-            let found = for_client(cluster, &record).get(&record.name).await;
+            let found = in_client_namespace(cluster, &record)
+                .get(&record.name)
+                .await;
             let is_own =
                 |it: &Secret| client_secret::matches(it, &cluster.namespace, name, &record);
             if record.namespace.is_none() {
