@@ -21,12 +21,16 @@ const START_ERRORS: [&str; 4] = [
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Stage {
-    Waits,
+    /// The scheduler has not decided yet.
+    Unassigned,
     Unschedulable,
+    Waits,
     /// The pull has failed, and not merely because the registry is busy or slow.
     PullFails,
     /// No retry will pull the image.
     CannotPull,
+    /// The image is there, and the kubelet tries again to create the container.
+    RetriesStart,
     /// The image is there, but the container cannot be created or run.
     CannotStart,
     Runs,
@@ -35,6 +39,13 @@ pub(crate) enum Stage {
     /// The pod has ended for a reason that says nothing about its container, such as an eviction.
     Stopped,
     Gone,
+}
+
+impl Stage {
+    /// Whether the container may yet start without anyone's help.
+    pub(crate) fn is_starting(self) -> bool {
+        matches!(self, Self::Unassigned | Self::Waits | Self::RetriesStart)
+    }
 }
 
 /// A stage, with its reason or with the container's termination message.
@@ -49,9 +60,11 @@ pub(crate) fn state_of(
 ) -> PodState {
     let status = pod.status.clone().unwrap_or_default();
     let is_failed = status.phase.as_deref() == Some("Failed");
+    let pull = facts.diagnose_image_pull(seen);
+    let can_pull = pull.as_ref().is_none_or(|it| !it.lasting);
     for init in status.init_container_statuses.iter().flatten() {
         let (name, state) = (&init.name, init.state.clone().unwrap_or_default());
-        // A sidecar is stopped after the helper container, whose own result then counts.
+        // A sidecar is stopped after the working container, whose own result then counts.
         let has_run = || {
             status
                 .container_statuses
@@ -69,7 +82,7 @@ pub(crate) fn state_of(
         if let Some(why) = state
             .waiting
             .and_then(|it| it.message)
-            .filter(|_| !is_failed && !has_run())
+            .filter(|_| !is_failed && !has_run() && can_pull)
         {
             return (Stage::Waits, format!("init container {name}: {why}"));
         }
@@ -91,11 +104,13 @@ pub(crate) fn state_of(
     let why = (waiting.message.or(waiting.reason))
         .or_else(|| conditions.find_map(|it| it.message))
         .unwrap_or_else(|| "starting".to_owned());
-    match facts.diagnose_image_pull(seen) {
+    match pull {
         Some(pull) if pull.lasting => (Stage::CannotPull, pull.what),
         Some(pull) if facts.has_hard_pull_error() => (Stage::PullFails, pull.what),
-        _ if has_image && !is_transient(&why) => (Stage::CannotStart, why),
+        _ if has_image && is_transient(&why) => (Stage::RetriesStart, why),
+        _ if has_image => (Stage::CannotStart, why),
         _ if facts.unschedulable.is_some() => (Stage::Unschedulable, why),
+        _ if facts.node.is_none() && own.is_none() => (Stage::Unassigned, why),
         _ => (Stage::Waits, why),
     }
 }
@@ -103,11 +118,15 @@ pub(crate) fn state_of(
 fn ended(end: ContainerExit) -> PodState {
     let was_killed =
         KILLED.contains(&end.code) || end.is_out_of_memory() || end.message.contains("OOM-killed");
-    match end.code {
-        0 => (Stage::Done, end.message),
-        _ if was_killed || is_transient(&end.message) => (Stage::Stopped, end.why().to_owned()),
-        _ if end.message.is_empty() => (Stage::Failed, end.why().to_owned()),
-        _ => (Stage::Failed, end.message),
+    let stage = match end.code {
+        0 => return (Stage::Done, end.message),
+        _ if was_killed || is_transient(&end.message) => Stage::Stopped,
+        _ => Stage::Failed,
+    };
+    if end.message.is_empty() || end.is_out_of_memory() {
+        (stage, end.why().to_owned())
+    } else {
+        (stage, end.message)
     }
 }
 
@@ -141,7 +160,7 @@ mod tests {
             (waits("ErrImagePull", "it is not found"), Stage::CannotPull),
             (
                 waits("CreateContainerError", "context deadline exceeded"),
-                Stage::Waits,
+                Stage::RetriesStart,
             ),
             (
                 waits("CreateContainerError", "no such file"),
@@ -166,7 +185,18 @@ mod tests {
     }
 
     #[test]
+    fn a_failing_sidecar_does_not_hide_a_missing_image() {
+        let waits = |name, reason, message| json!([{"name": name, "state": {"waiting": {"reason": reason, "message": message}}}]);
+        let status = json!({
+        "initContainerStatuses": waits("mesh", "CrashLoopBackOff", "back-off 10s"),
+        "containerStatuses": waits("work", "ErrImagePull", "it is not found"),
+        });
+        assert_eq!(stage(&status), Stage::CannotPull);
+    }
+
+    #[test]
     fn a_pod_may_get_no_node_or_be_rejected_by_it() {
+        assert_eq!(stage(&json!({"phase": "Pending"})), Stage::Unassigned);
         let condition = json!({"type": "PodScheduled", "status": "False", "message": "no room"});
         assert_eq!(
             stage(&json!({"conditions": [condition]})),

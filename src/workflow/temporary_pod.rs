@@ -61,7 +61,7 @@ enum Owner {
 pub(crate) struct TemporaryPod<'a> {
     context: &'a Context<'a>,
     ensemble: &'a EnsembleName,
-    /// It is set before the requests, because one that fails may still have created its object.
+    /// An owner is set before the request, because one that fails may still have created it.
     owner: Cell<Option<Owner>>,
     /// The metadata of the pod or its StatefulSet, and the container that does the work.
     created: RefCell<(ObjectMeta, String)>,
@@ -99,12 +99,12 @@ impl<'a> TemporaryPod<'a> {
         };
         self.record(created.metadata, pod.spec.as_ref());
         let last = Cell::new(None);
-        let settled = self.wait(timeout, async |(stage, why)| match stage {
-            Stage::Waits | Stage::PullFails | Stage::Runs => {
+        let settled = self.wait(timeout, async |(stage, why): PodState| {
+            if stage.is_starting() || matches!(stage, Stage::PullFails | Stage::Runs) {
                 last.set(Some((stage, why)));
-                Ok(None)
+                return Ok(None);
             }
-            _ => Ok(Some((stage, why))),
+            Ok(Some((stage, why)))
         });
         match settled.await {
             Err(error) if error.kind == Kind::Deadline => last.take().ok_or(error),
@@ -160,7 +160,8 @@ impl<'a> TemporaryPod<'a> {
         self.created.borrow().0.uid.clone().unwrap_or_default()
     }
 
-    /// Shows `judge` the pod's state until it returns a value. Transient faults are retried.
+    /// Shows `judge` the pod's state until it returns a value. A read of the pod is retried
+    /// after a transient fault.
     pub(crate) async fn wait<T>(
         &self,
         timeout: Duration,
@@ -205,7 +206,9 @@ impl<'a> TemporaryPod<'a> {
         match (self.owner.get(), state.0, facts.last_end) {
             (Some(Owner::DiskTrial), ..) => with_trial_claim(cluster, self.ensemble, state).await,
             // The log of a program that is not our script is cut to its cause.
-            (Some(Owner::Trial), Stage::Failed, Some(end)) => Ok((state.0, end.why().to_owned())),
+            (Some(Owner::Trial), Stage::Failed | Stage::Stopped, Some(end)) => {
+                Ok((state.0, end.why().to_owned()))
+            }
             _ => Ok(state),
         }
     }
@@ -220,10 +223,16 @@ impl<'a> TemporaryPod<'a> {
             }
             Some(Owner::DiskTrial) => remove_disk_trial(self.context, name).await?,
             Some(Owner::Set(label)) => {
-                let set = self.created.borrow().0.name.clone().unwrap_or_default();
-                cluster
-                    .delete_if_labelled::<StatefulSet>(&set, label)
-                    .await?;
+                // The StatefulSet of a later attempt has the same name, and must stay.
+                let own = self.created.borrow().0.clone();
+                let name = own.name.clone().unwrap_or_default();
+                let attempt = |it: &ObjectMeta| it.labels.as_ref()?.get(label).cloned();
+                let live = cluster.get::<StatefulSet>(&name).await?;
+                if live.is_some_and(|it| attempt(&it.metadata) == attempt(&own)) {
+                    cluster
+                        .delete_if_labelled::<StatefulSet>(&name, label)
+                        .await?;
+                }
             }
             Some(Owner::Nobody) => delete_helper_pod(cluster, name, &self.uid(), false).await?,
             None => {}

@@ -143,14 +143,18 @@ pub(super) async fn pull_image(
 async fn await_pull(pod: &TemporaryPod<'_>, timeout: Duration) -> Result<Option<String>, Error> {
     let began = Instant::now();
     pod.wait(timeout, async |(stage, why)| match stage {
-        Stage::Gone | Stage::Unschedulable if SCHEDULING_TIMEOUT < began.elapsed() => {
+        Stage::Gone | Stage::Unassigned | Stage::Unschedulable
+            if SCHEDULING_TIMEOUT < began.elapsed() =>
+        {
             let why = "the pod that would pull it now was not admitted or found no node";
             Ok(Some(Some(why.to_owned())))
         }
         Stage::CannotPull => Err(Error::new(Kind::Cluster, why)
             .hint("the old server still serves; a later run accepts another --image")),
         // The kubelet creates a container only after it has pulled the image.
-        Stage::CannotStart | Stage::Runs | Stage::Done | Stage::Failed => Ok(Some(None)),
+        Stage::RetriesStart | Stage::CannotStart | Stage::Runs | Stage::Done | Stage::Failed => {
+            Ok(Some(None))
+        }
         _ => Ok(None),
     })
     .await

@@ -85,10 +85,15 @@ pub(crate) async fn with_trial_claim(
     Ok(match (claim.reason, state) {
         (Some(why), _) if is_storage_class_missing(&why) => (Stage::Stopped, why),
         (Some(why), _) => (Stage::Waits, why),
-        (None, (Stage::Waits | Stage::Unschedulable, why)) if claim.phase == "Pending" => (
-            Stage::Waits,
-            format!("the claim has no volume yet (pod: {why})"),
-        ),
+        (None, (stage, why))
+            if claim.phase == "Pending"
+                && (stage.is_starting() || stage == Stage::Unschedulable) =>
+        {
+            (
+                Stage::Waits,
+                format!("the claim has no volume yet (pod: {why})"),
+            )
+        }
         (None, state) => state,
     })
 }

@@ -44,7 +44,9 @@ pub(super) async fn run(
     let result = temporary.remove_after(trial).await;
     let why = match result {
         Ok((Stage::Done, _)) => return Ok(()),
-        Ok((Stage::Waits | Stage::Runs, why)) => format!("it did not finish in time: {why}"),
+        Ok((stage, why)) if stage.is_starting() || stage == Stage::Runs => {
+            format!("it did not finish in time: {why}")
+        }
         Ok((Stage::Unschedulable, why)) => format!("there is no room for its pod: {why}"),
         Ok((Stage::Stopped, why)) => format!("its pod was stopped: {why}"),
         Ok((Stage::Gone, why)) => why,
