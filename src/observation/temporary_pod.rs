@@ -60,8 +60,14 @@ pub(crate) fn state_of(
 ) -> PodState {
     let status = pod.status.clone().unwrap_or_default();
     let is_failed = status.phase.as_deref() == Some("Failed");
-    let pull = facts.diagnose_image_pull(seen);
-    let can_pull = pull.as_ref().is_none_or(|it| !it.lasting);
+    let mut containers = status.container_statuses.iter().flatten();
+    let own = containers.find(|it| it.name == container);
+    let state = own.and_then(|it| it.state.clone()).unwrap_or_default();
+    let waiting = state.waiting.unwrap_or_default();
+    let has_image = START_ERRORS.contains(&waiting.reason.as_deref().unwrap_or_default());
+    let pull = facts
+        .diagnose_image_pull(seen)
+        .filter(|it| it.lasting || facts.has_hard_pull_error());
     for init in status.init_container_statuses.iter().flatten() {
         let (name, state) = (&init.name, init.state.clone().unwrap_or_default());
         // A sidecar is stopped after the working container, whose own result then counts.
@@ -82,14 +88,11 @@ pub(crate) fn state_of(
         if let Some(why) = state
             .waiting
             .and_then(|it| it.message)
-            .filter(|_| !is_failed && !has_run() && can_pull)
+            .filter(|_| !is_failed && !has_run() && !has_image && pull.is_none())
         {
             return (Stage::Waits, format!("init container {name}: {why}"));
         }
     }
-    let mut containers = status.container_statuses.iter().flatten();
-    let own = containers.find(|it| it.name == container);
-    let state = own.and_then(|it| it.state.clone()).unwrap_or_default();
     if let Some(end) = state.terminated.and(own).and_then(last_termination) {
         return ended(end);
     } else if state.running.is_some() {
@@ -98,15 +101,13 @@ pub(crate) fn state_of(
         let why = status.message.or(status.reason);
         return (Stage::Stopped, why.unwrap_or_default());
     }
-    let waiting = state.waiting.unwrap_or_default();
-    let has_image = START_ERRORS.contains(&waiting.reason.as_deref().unwrap_or_default());
-    let mut conditions = status.conditions.into_iter().flatten();
+    let mut conditions = status.conditions.iter().flatten();
     let why = (waiting.message.or(waiting.reason))
-        .or_else(|| conditions.find_map(|it| it.message))
+        .or_else(|| conditions.find_map(|it| it.message.clone()))
         .unwrap_or_else(|| "starting".to_owned());
     match pull {
         Some(pull) if pull.lasting => (Stage::CannotPull, pull.what),
-        Some(pull) if facts.has_hard_pull_error() => (Stage::PullFails, pull.what),
+        Some(pull) => (Stage::PullFails, pull.what),
         _ if has_image && is_transient(&why) => (Stage::RetriesStart, why),
         _ if has_image => (Stage::CannotStart, why),
         _ if facts.unschedulable.is_some() => (Stage::Unschedulable, why),
@@ -185,13 +186,20 @@ mod tests {
     }
 
     #[test]
-    fn a_failing_sidecar_does_not_hide_a_missing_image() {
+    fn a_failing_sidecar_does_not_hide_an_error_of_the_container() {
         let waits = |name, reason, message| json!([{"name": name, "state": {"waiting": {"reason": reason, "message": message}}}]);
-        let status = json!({
-        "initContainerStatuses": waits("mesh", "CrashLoopBackOff", "back-off 10s"),
-        "containerStatuses": waits("work", "ErrImagePull", "it is not found"),
-        });
-        assert_eq!(stage(&status), Stage::CannotPull);
+        for (reason, message, expected) in [
+            ("ErrImagePull", "it is not found", Stage::CannotPull),
+            ("ErrImagePull", "no space left on device", Stage::PullFails),
+            ("CreateContainerError", "no such file", Stage::CannotStart),
+            ("PodInitializing", "", Stage::Waits),
+        ] {
+            let status = json!({
+                "initContainerStatuses": waits("mesh", "CrashLoopBackOff", "back-off 10s"),
+                "containerStatuses": waits("work", reason, message),
+            });
+            assert_eq!(stage(&status), expected, "{message}");
+        }
     }
 
     #[test]
