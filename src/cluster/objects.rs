@@ -11,6 +11,7 @@ use kube::api::DynamicObject;
 use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
+use kube::api::Preconditions;
 use kube::client::Body;
 use kube::core::Status;
 use serde::Deserialize;
@@ -106,12 +107,28 @@ impl Cluster {
         name: &str,
         label: &str,
     ) -> Result<(), Fault> {
-        let live: Option<K> = self.get(name).await?;
-        if live.is_some_and(|it| it.labels().contains_key(label)) {
-            self.delete_if_exists::<K>(name, &DeleteParams::background())
-                .await?;
+        self.delete_if(name, |it: &K| it.labels().contains_key(label))
+            .await
+    }
+
+    /// Deletes the object that was examined, and never a successor with its name.
+    pub(crate) async fn delete_if<K: Object>(
+        &self,
+        name: &str,
+        is_meant: impl Fn(&K) -> bool,
+    ) -> Result<(), Fault> {
+        let Some(live) = self.get(name).await?.filter(is_meant) else {
+            return Ok(());
+        };
+        let preconditions = Preconditions {
+            uid: live.uid(),
+            resource_version: None,
+        };
+        let params = DeleteParams::background().preconditions(preconditions);
+        match self.delete_if_exists::<K>(name, &params).await {
+            Err(Fault::Conflict { .. }) => Ok(()),
+            result => result,
         }
-        Ok(())
     }
 
     pub(crate) fn dynamic_api(&self, resource: &ApiResource) -> Api<DynamicObject> {

@@ -227,12 +227,8 @@ impl<'a> TemporaryPod<'a> {
                 let own = self.created.borrow().0.clone();
                 let name = own.name.clone().unwrap_or_default();
                 let attempt = |it: &ObjectMeta| it.labels.as_ref()?.get(label).cloned();
-                let live = cluster.get::<StatefulSet>(&name).await?;
-                if live.is_some_and(|it| attempt(&it.metadata) == attempt(&own)) {
-                    cluster
-                        .delete_if_labelled::<StatefulSet>(&name, label)
-                        .await?;
-                }
+                let is_own = |it: &StatefulSet| attempt(&it.metadata) == attempt(&own);
+                cluster.delete_if(&name, is_own).await?;
             }
             Some(Owner::Nobody) => delete_helper_pod(cluster, name, &self.uid(), false).await?,
             None => {}
