@@ -14,6 +14,7 @@ use crate::ensemble::observed::inspection::LargestSession;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::HEAP;
+use crate::ensemble::settings::servers::HEAP_PERCENT;
 use crate::ensemble::settings::servers::MEMORY;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::settings::servers::set_jvm_flags;
@@ -111,9 +112,8 @@ pub(crate) fn resolved(data: &DataProfile, before: &Ensemble, mismatches: &[Mism
                 );
             }
             Setting::Memory => {
-                // The heap is 60 % of the memory.
-                let memory =
-                    round_up(safe_heap(data) * 10 / 6, 256).max(ensemble.memory.mebibytes());
+                let memory = round_up(safe_heap(data) * 100 / HEAP_PERCENT, 256)
+                    .max(ensemble.memory.mebibytes());
                 ensemble.memory = Quantity::from_mebibytes(memory);
                 ensemble.heap = ensemble
                     .heap

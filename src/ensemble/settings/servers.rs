@@ -25,7 +25,7 @@ pub(crate) const CONFIG: Name = Name::of("config");
 pub(crate) const DEFAULT_IMAGE: &str = "docker.io/library/zookeeper:3.9.7";
 
 /// The default heap size as a percentage of memory. The rest is for the JVM and its buffers.
-const HEAP_PERCENT: i128 = 60;
+pub(crate) const HEAP_PERCENT: i128 = 60;
 
 pub(crate) fn default_storage() -> Quantity {
     Quantity::from_mebibytes(8 << 10)
