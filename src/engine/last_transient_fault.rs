@@ -40,7 +40,6 @@ impl LastTransientFault {
 
 #[cfg(test)]
 mod tests {
-    use std::error::Error as _;
 
     use super::*;
 

@@ -3,7 +3,7 @@
 
 mod admitted_clients;
 pub(crate) mod harmful_settings;
-pub(crate) mod heap;
+pub(crate) mod heap_flags;
 pub(crate) mod image;
 pub(crate) mod ineffective_settings;
 pub(crate) mod init_limit;
@@ -297,7 +297,7 @@ impl Ensemble {
 
     /// Returns the heap size in MiB, taking an override in the JVM flags into account.
     pub(crate) fn effective_heap_mebibytes(&self) -> i128 {
-        heap::max_from_flags(&self.jvm_flags).unwrap_or_else(|| self.heap_mebibytes())
+        heap_flags::max_from_flags(&self.jvm_flags).unwrap_or_else(|| self.heap_mebibytes())
     }
 
     /// The value of the system property `zookeeper.KEY`. A key of `zoo.cfg` replaces one from the command line
@@ -383,7 +383,7 @@ impl Ensemble {
     /// # Errors
     /// Returns the first flag with which a server would fail to start or run out of memory.
     pub(crate) fn check_jvm_heap(&self) -> Result<(), Text> {
-        heap::check(&self.jvm_flags, self.heap_mebibytes(), self.heap_limit())
+        heap_flags::check(&self.jvm_flags, self.heap_mebibytes(), self.heap_limit())
     }
 }
 

@@ -6,6 +6,7 @@ mod adoption;
 pub(crate) mod apply_runs;
 pub(crate) mod backups;
 mod copied_namespace;
+pub(crate) mod data_and_sessions;
 mod defaults;
 pub(crate) mod disk_forecast;
 mod disk_risks;
@@ -15,7 +16,6 @@ pub(crate) mod drift;
 pub(crate) mod heap;
 mod identity;
 pub(crate) mod init_limit;
-pub(crate) mod load;
 mod manual_ensemble;
 pub(crate) mod membership;
 mod passed_rule_values;
@@ -248,7 +248,7 @@ registry! {
     { title: "Load and surroundings", is_of_status: false, is_of_hand_made: false } [
         check(&heap::HEAP_OVER_LIMIT, Planned, Checked, Any)
             .when(&heap::PRECONDITIONS),
-        check(&load::FILLING_HEAP, Limit(&[danger::filling_heap, danger::large_writes]), Harmless, Any)
+        check(&data_and_sessions::FILLING_HEAP, Limit(&[danger::filling_heap, danger::large_writes]), Harmless, Any)
             .when(&heap::PRECONDITIONS)
             .measured(passed_rule_values::heap),
         check(&init_limit::SHORT_INIT_LIMIT, Limit(&[danger::slow_snapshot]), Checked, Any)
@@ -259,15 +259,15 @@ registry! {
             .measured(heap::metrics_measurement),
         check(&slow_readers::SLOW_READERS, Latent, Harmless, Any)
             .when(&slow_readers::PRECONDITIONS),
-        check(&load::SLOW_DISK, Outside, Harmless, Any)
-            .when(&load::SYNC_PRECONDITIONS)
+        check(&data_and_sessions::SLOW_DISK, Outside, Harmless, Any)
+            .when(&data_and_sessions::SYNC_PRECONDITIONS)
             .measured(passed_rule_values::syncs),
-        check(&load::OLD_SNAPSHOT, Planned, Harmless, Any)
+        check(&data_and_sessions::OLD_SNAPSHOT, Planned, Harmless, Any)
             .measured(passed_rule_values::snapshots),
-        check(&load::LARGE_SESSION,
+        check(&data_and_sessions::LARGE_SESSION,
             Limit(&[danger::many_ephemerals, danger::many_watches, danger::unreadable_log]), Harmless, Any)
             .measured(passed_rule_values::sessions),
-        check(&load::SILENT_SESSION, Outside, Harmless, Any),
+        check(&data_and_sessions::SILENT_SESSION, Outside, Harmless, Any),
         check(&rejected_clients::REJECTED_CLIENTS, Planned, Harmless, Any)
             .when(&rejected_clients::PRECONDITIONS),
         check(&zones_network_and_probes::ONE_ZONE, Planned, Harmless, Any),

@@ -7,7 +7,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::heap;
+use crate::ensemble::intent::heap_flags;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::inspection::LargestSession;
@@ -20,9 +20,9 @@ use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::settings::servers::set_jvm_flags;
 use crate::health::checks::CHECKS;
 use crate::health::checks::admin_server::reports;
+use crate::health::checks::data_and_sessions::heap_bytes;
+use crate::health::checks::data_and_sessions::recent_write_bytes;
 use crate::health::checks::heap::metrics_bytes;
-use crate::health::checks::load::heap_bytes;
-use crate::health::checks::load::recent_write_bytes;
 use crate::health::danger::Mismatch;
 use crate::health::danger::OLD_TTL;
 use crate::health::danger::Setting;
@@ -118,8 +118,8 @@ pub(crate) fn resolved(data: &DataProfile, before: &Ensemble, mismatches: &[Mism
                 ensemble.heap = ensemble
                     .heap
                     .map(|_| Quantity::from_mebibytes(memory * 6 / 10));
-                if heap::max_from_flags(&ensemble.jvm_flags).is_some() {
-                    ensemble.jvm_flags = heap::without_maximum(&ensemble.jvm_flags);
+                if heap_flags::max_from_flags(&ensemble.jvm_flags).is_some() {
+                    ensemble.jvm_flags = heap_flags::without_maximum(&ensemble.jvm_flags);
                 }
                 ensemble.inherit_init_limit(before);
             }

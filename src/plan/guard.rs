@@ -4,7 +4,7 @@
 //! The stored intent is no input: after an interrupted command, it already equals the goal.
 
 pub(crate) mod agreement;
-pub(crate) mod crowding;
+pub(crate) mod connection_limits;
 pub(crate) mod data;
 pub(crate) mod election;
 pub(crate) mod security;

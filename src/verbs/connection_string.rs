@@ -44,10 +44,10 @@ use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
 use crate::tools::cluster::client_services::ClientService;
 use crate::tools::view::connection::Connection;
-use crate::tools::view::connection::client_formats;
-use crate::tools::view::connection::client_formats::Software;
 use crate::tools::view::connection::client_security::ClientSecurity;
 use crate::tools::view::connection::objects;
+use crate::tools::view::connection::software;
+use crate::tools::view::connection::software::Software;
 use crate::ui::Format;
 use crate::ui::format::serialize;
 use crate::ui::render;
@@ -356,14 +356,14 @@ fn text(
             context.ui.table_style(),
         )?,
         Some(Ok(software)) => {
-            let rendered = client_formats::render(software, string, security)
+            let rendered = software::render(software, string, security)
                 .map_err(|misfit| Error::new(Kind::Refused, misfit.to_string()))?;
             return Ok((rendered.text, rendered.notes));
         }
         Some(Err(kind)) => object(kind)?,
     };
     let login = security.login.as_ref().filter(|_| args.form.is_some());
-    let note = login.and_then(|it| client_formats::password_note(Software::Env, it));
+    let note = login.and_then(|it| software::password_note(Software::Env, it));
     Ok((text, Vec::from_iter(note)))
 }
 

@@ -18,7 +18,7 @@ use crate::ensemble::adoption::Adoption;
 use crate::ensemble::adoption::server_config::ServerConfig;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::harmful_settings;
-use crate::ensemble::intent::heap;
+use crate::ensemble::intent::heap_flags;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::placement::AntiAffinity;
@@ -167,7 +167,7 @@ impl SourceDefaults {
             .and_then(|it| it.resources.clone())
             .unwrap_or_default();
         let (limits, requests) = (resources.limits.as_ref(), resources.requests.as_ref());
-        let heap = heap::max_from_flags(&server.config.flags.join(" "));
+        let heap = heap_flags::max_from_flags(&server.config.flags.join(" "));
         let for_heap =
             heap.map(|it| Quantity::from_mebibytes((it * 5 / 3).max(LEAST_DERIVED_MEBIBYTES)));
         let ensemble = &mut self.ensemble;

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use crate::ensemble::intent::Ensemble;
-use crate::ensemble::intent::heap;
+use crate::ensemble::intent::heap_flags;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::intent::setting;
 use crate::ensemble::intent::setting::keys;
@@ -72,12 +72,14 @@ pub(super) fn find(settings: &Ensemble) -> Vec<Text> {
     );
     let mut all: Vec<Text> = all.into_iter().map(Text::from).collect();
     all.extend(properties.filter_map(|(key, value)| ignored_property(settings, key, value)));
-    all.extend(heap::ineffective_flags(&settings.jvm_flags).map(|flag| {
-        text!(
-            "{flag} has no effect, because the servers are started with -Xmx: use {}",
-            HEAP
-        )
-    }));
+    all.extend(
+        heap_flags::ineffective_flags(&settings.jvm_flags).map(|flag| {
+            text!(
+                "{flag} has no effect, because the servers are started with -Xmx: use {}",
+                HEAP
+            )
+        }),
+    );
     all.extend(overridden_heap(settings));
     all.extend(settings.timing_problem().map(Text::from));
     all
@@ -190,7 +192,7 @@ fn ignored_property(settings: &Ensemble, key: &str, value: &str) -> Option<Text>
 fn overridden_heap(settings: &Ensemble) -> Option<Text> {
     let (asked, used) = (
         settings.heap.as_ref()?,
-        heap::max_from_flags(&settings.jvm_flags)?,
+        heap_flags::max_from_flags(&settings.jvm_flags)?,
     );
     (asked.mebibytes() != used).then(|| {
         text!(

@@ -1,7 +1,7 @@
 //! The names and defaults of the settings of the servers.
 
 use crate::ensemble::intent::Ensemble;
-use crate::ensemble::intent::heap;
+use crate::ensemble::intent::heap_flags;
 use crate::ensemble::intent::quantity::Quantity;
 use crate::ensemble::notation::Name;
 use crate::ensemble::redact;
@@ -53,8 +53,8 @@ pub(crate) fn set_jvm_flags(flags: &str) -> SettingChange {
 impl Ensemble {
     /// Changes the settings that state the heap. It is empty if the heap follows the memory.
     pub(crate) fn set_stated_heap(&self, mebibytes: i128) -> SettingChange {
-        let flags = heap::max_from_flags(&self.jvm_flags)
-            .map(|_| heap::with_maximum(&self.jvm_flags, mebibytes));
+        let flags = heap_flags::max_from_flags(&self.jvm_flags)
+            .map(|_| heap_flags::with_maximum(&self.jvm_flags, mebibytes));
         let own = self
             .heap
             .as_ref()

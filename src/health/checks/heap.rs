@@ -6,12 +6,12 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::count;
 use crate::ensemble::formatting::servers;
-use crate::ensemble::intent::heap;
+use crate::ensemble::intent::heap_flags;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings::access::METRICS;
 use crate::ensemble::settings::servers::HEAP;
-use crate::health::checks::load::data_and_heap;
+use crate::health::checks::data_and_sessions::data_and_heap;
 use crate::health::danger::HEAP_PER_DATA;
 use crate::health::danger::METRICS_PERCENT;
 use crate::health::danger::metrics_fill_heap;
@@ -80,7 +80,7 @@ fn fit_heap_command(seen: &Observed, ensemble: &Ensemble, limit: &Quantity) -> O
     let admitted = Ensemble {
         memory: limit.clone(),
         heap: None,
-        jvm_flags: heap::without_maximum(&ensemble.jvm_flags),
+        jvm_flags: heap_flags::without_maximum(&ensemble.jvm_flags),
         ..ensemble.clone()
     };
     let size = admitted.heap_mebibytes();
@@ -175,7 +175,7 @@ mod tests {
     use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::fixture;
     use crate::ensemble::observed::server_metrics::ServerMetrics;
-    use crate::health::checks::load::FILLING_HEAP;
+    use crate::health::checks::data_and_sessions::FILLING_HEAP;
     use crate::health::checks::tests::finding_lines;
     use crate::health::rule_outcomes::Outcome;
     use crate::health::rule_outcomes::review;

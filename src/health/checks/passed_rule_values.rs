@@ -11,7 +11,7 @@ use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volume;
 use crate::health::checks::admin_server;
 use crate::health::checks::admin_server::reports;
-use crate::health::checks::load;
+use crate::health::checks::data_and_sessions;
 use crate::health::checks::saturation;
 use crate::health::checks::saturation::monitored;
 use crate::health::checks::servers;
@@ -160,7 +160,7 @@ pub(super) fn znode_sizes(seen: &Observed) -> Option<String> {
 }
 
 pub(super) fn heap(seen: &Observed) -> Option<String> {
-    let (data, heap) = load::data_and_heap(seen)?;
+    let (data, heap) = data_and_sessions::data_and_heap(seen)?;
     Some(format!("about {data}Mi of {heap}Mi; limit {}Mi", heap / 3))
 }
 
@@ -169,7 +169,7 @@ pub(super) fn heap(seen: &Observed) -> Option<String> {
 pub(super) fn snapshots(seen: &Observed) -> Option<String> {
     let ages = seen.serving().map(|(member, answer)| {
         let report = reports(seen).find(|(id, _)| *id == member.id);
-        let age = report.and_then(|(id, it)| load::snapshot_age(seen, id, it));
+        let age = report.and_then(|(id, it)| data_and_sessions::snapshot_age(seen, id, it));
         age.unwrap_or_else(|| answer.zxid.counter().into())
     });
     let (age, limit) = (

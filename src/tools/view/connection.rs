@@ -1,11 +1,11 @@
 //! The output of `connection-string`: the addresses that clients connect to.
 
-pub(crate) mod client_formats;
 pub(crate) mod client_security;
 pub(crate) mod config_files;
 pub(crate) mod objects;
 mod patroni_and_solr_operator;
 pub(crate) mod shell;
+pub(crate) mod software;
 
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -6,7 +6,7 @@ use crate::engine::Context;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::text::text;
 use crate::tools::cluster::client_services::endpoints;
-use crate::tools::view::connection::client_formats::Software;
+use crate::tools::view::connection::software::Software;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
 use crate::zookeeper::four_letter::query::query_word;

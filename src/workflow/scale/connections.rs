@@ -14,7 +14,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::health::running;
 use crate::plan::client_impact::OWN_POD;
-use crate::plan::guard::crowding;
+use crate::plan::guard::connection_limits;
 use crate::plan::members::scale::Goal;
 use crate::text::text;
 use crate::text::wording::Notation;
@@ -32,7 +32,8 @@ pub(super) async fn check(
     let remaining = roles
         .keys()
         .filter_map(|id| running.get(id).or(seen.ensemble()));
-    let crowds = crowding::crowds(&list(context, seen).await, &remaining.collect::<Vec<_>>());
+    let crowds =
+        connection_limits::crowds(&list(context, seen).await, &remaining.collect::<Vec<_>>());
     let mut problems = Vec::new();
     for crowd in &crowds {
         let subject = match crowd.address {
@@ -64,7 +65,7 @@ pub(super) async fn check(
         seen.name,
         problems.join("; ")
     );
-    let raise = seen.advice(&crowding::raised_limits(&crowds, roles.len()));
+    let raise = seen.advice(&connection_limits::raised_limits(&crowds, roles.len()));
     let force =
         (context.ui.wording().notation != Notation::Flags).then(|| text!("or add {}", Force));
     let error = Error::new(Kind::Refused, text)

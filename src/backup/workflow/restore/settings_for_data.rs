@@ -8,7 +8,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::data_profile::DataProfile;
-use crate::ensemble::intent::heap;
+use crate::ensemble::intent::heap_flags;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Pod;
@@ -87,7 +87,7 @@ impl ExplicitSettings {
     pub(super) fn of(flags: &UpdateFlags) -> Self {
         let jvm_flags = flags.get(JVM_FLAGS).unwrap_or_default();
         let has_memory =
-            flags.has(MEMORY) || flags.has(HEAP) || heap::max_from_flags(jvm_flags).is_some();
+            flags.has(MEMORY) || flags.has(HEAP) || heap_flags::max_from_flags(jvm_flags).is_some();
         let mut entries = flags.all(CONFIG).iter().filter_map(|it| it.split_once('='));
         let has_init_limit = entries.any(|(key, _)| key.trim() == INIT_LIMIT);
         let given = [
