@@ -147,7 +147,8 @@ fn fields_equal_their_flags() {
         ),
     ] {
         let matches = command().try_get_matches_from(line.split_whitespace());
-        let flags = EnsembleFlags::from_arg_matches(&matches.unwrap()).unwrap();
+        let mut flags = EnsembleFlags::from_arg_matches(&matches.unwrap()).unwrap();
+        flags.change.is_from_file = true;
         assert_eq!(spec_of(fields).flags().unwrap(), flags, "{fields}");
         assert!(matches_schema(&file(fields)), "{fields}");
     }
