@@ -1,4 +1,4 @@
-//! Queries a server's AdminServer for its clients, clock and system properties.
+//! Queries a server's AdminServer for its clients, watches, ephemeral znodes, clock and system properties.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

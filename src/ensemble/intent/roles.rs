@@ -1,4 +1,5 @@
-//! Assigns roles to server ids: servers 1 to N are voters, and the next K are observers.
+//! Assigns roles to server ids: servers 1 to N are voters, and the next K are observers. A
+//! scale-down therefore removes the highest ids.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! Decides which manual changes a repeated run of an unchanged file must leave in place.
+//! Decides which manual changes a repeated run of an unchanged file must leave in place. Each
+//! setting declares the `effect` by which it is judged.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Renders connection strings for Java properties files, flat YAML and XML.
+//! Renders connection strings for Java properties files, such as Kafka's, and for flat YAML and XML.
 
 use serde_json::json;
 
