@@ -55,10 +55,12 @@ pub(crate) async fn startup_error(
     seen: &Observed,
     stuck: &[(ServerId, Trouble)],
 ) -> Error {
-    let causes: Vec<Text> = stuck
+    // The advice comes once and last, so that its command can be copied.
+    let advice = stuck.iter().find_map(|(_, it)| it.advice.clone());
+    let causes = stuck
         .iter()
-        .map(|(id, trouble)| text!("server {id}: {}", trouble.description()))
-        .collect();
+        .map(|(id, it)| text!("server {id}: {}", it.what))
+        .chain(advice);
     let mut error = Error::new(
         Kind::Cluster,
         text!(
