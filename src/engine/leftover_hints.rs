@@ -58,11 +58,9 @@ pub(super) async fn of(context: &Context<'_>, name: &EnsembleName) -> Option<Vec
          from a backup; only an encrypted one restores the CAs and passwords that this deletes"
     } else {
         let identity = cluster.get::<Secret>(&name.identity()).await.ok().flatten();
-        let policies = cluster
-            .list_own::<NetworkPolicy>(name)
-            .await
-            .unwrap_or_default();
-        let may_be_secured = policies.iter().any(|it| restricts_clients(it, name))
+        let policies = cluster.list_own::<NetworkPolicy>(name).await.ok();
+        let may_be_secured = policies
+            .is_none_or(|all| all.iter().any(|it| restricts_clients(it, name)))
             || identity
                 .as_ref()
                 .is_none_or(|it| !identity_secret::registered(it).is_empty());

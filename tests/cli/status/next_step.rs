@@ -343,6 +343,12 @@ async fn a_lost_intent_does_not_open_the_network_policy() {
     });
     let said = world.zk("status zk").await;
     assert!(said.stderr.contains("--replicas 3 FLAGS"), "{said}");
+    // An ensemble of an earlier release has no certificates that would call for flags.
+    let forget = ["annotate", "secret", "zk-identity", "kubectl-zk/secrets-"];
+    world.api.store(|store| store.kubectl(&forget));
+    world.api.deny("list networkpolicies.networking.k8s.io");
+    let said = world.zk("status zk").await;
+    assert!(said.stderr.contains("--replicas 3 FLAGS"), "{said}");
 }
 
 #[tokio::test(start_paused = true)]
