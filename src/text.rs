@@ -263,6 +263,7 @@ mod tests {
         let advice = Text::flags_or_file(command(Scope::Namespace), "edit the file");
         assert_eq!(advice, command(Scope::Namespace));
         assert_ne!(advice, command(Scope::Cluster));
-        assert!(advice < Text::from("kubectl zk update zk -o json"));
+        let later = Text::from("kubectl zk update zk -o json");
+        assert!(advice < later);
     }
 }

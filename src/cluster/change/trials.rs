@@ -75,14 +75,14 @@ pub(crate) async fn bindable_volumes(
 pub(crate) async fn with_trial_claim(
     cluster: &Cluster,
     name: &EnsembleName,
-    state: PodState,
+    of_pod: PodState,
 ) -> Result<PodState, Fault> {
     let Some(claim) = trial_object::<PersistentVolumeClaim>(cluster, name).await? else {
         return Ok((Stage::Gone, "someone else deleted its claim".to_owned()));
     };
     let mut claim = object_facts::claim(&claim);
     explain_claim(cluster, &cluster.namespace, &mut claim).await;
-    Ok(match (claim.reason, state) {
+    Ok(match (claim.reason, of_pod) {
         (Some(why), _) if is_storage_class_missing(&why) => (Stage::Stopped, why),
         (Some(why), _) => (Stage::Waits, why),
         (None, (stage, why))
