@@ -50,7 +50,7 @@ enum Part {
     Force(Text),
 }
 
-/// A value that can be part of a [`Text`].
+/// A value that can be part of a `Text`.
 pub trait ToText {
     fn to_text(&self) -> Text;
 }
