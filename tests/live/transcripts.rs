@@ -134,12 +134,19 @@ fn says(namespace: &Namespace, command: &str, shown: &[String]) -> Result<(), St
     if is_so { Ok(()) } else { Err(said) }
 }
 
-/// Masks a lag of up to three transactions, which the verb's own final session causes.
+/// Masks a lag of up to six transactions, which the verb's last two sessions cause. A new server on
+/// a busy machine may not have applied them yet.
 fn mask_small_lag(line: &str) -> String {
     match line.split_whitespace().collect::<Vec<_>>()[..] {
-        [_, _, "serving", _, node, lag @ ("1" | "2" | "3"), ..] => {
-            line.replace(&format!("{node}     {lag}"), &format!("{node}     0"))
-        }
+        [
+            _,
+            _,
+            "serving",
+            _,
+            node,
+            lag @ ("1" | "2" | "3" | "4" | "5" | "6"),
+            ..,
+        ] => line.replace(&format!("{node}     {lag}"), &format!("{node}     0")),
         _ => line.to_owned(),
     }
 }
