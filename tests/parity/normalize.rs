@@ -15,16 +15,17 @@ pub(crate) fn error(said: &str) -> String {
         .unwrap_or("fails without a word");
     // Times and resolver-specific text follow these markers, and the text before a timeout is
     // nondeterministic.
-    for end in [
-        " has expired",
-        " lookup nowhere.test",
-        "Wait returned an error",
-    ] {
+    for end in [" has expired", " lookup nowhere.test"] {
         if let Some((before, _)) = line.split_once(end) {
             return format!("{before}{end}");
         }
     }
-    let timeouts = ["Client.Timeout exceeded", "context deadline exceeded"];
+    // Earlier versions of kubectl blame their rate limiter if the deadline passes before a retry.
+    let timeouts = [
+        "Client.Timeout exceeded",
+        "context deadline exceeded",
+        "Wait returned an error",
+    ];
     let timed_out = timeouts.iter().any(|timeout| line.contains(timeout));
     if timed_out { "times out" } else { line }.to_owned()
 }

@@ -54,11 +54,11 @@ fn repetitions() -> Vec<Case> {
         case(
             "put off for longer than the timeout",
             "--request-timeout 2s",
-            "https dev-space Bearer dev-token; put off 1x; client rate limiter Wait returned an error",
+            "https dev-space Bearer dev-token; put off 1x; times out",
         ).differs("we say what the server said", "https dev-space Bearer dev-token; put off 1x; Error from server (TooManyRequests): too busy")
         .answers(&[busy(429, "Retry-After: 60\r\n"), FINE]),
         case("unavailable for ever", "--request-timeout 3s", "https dev-space Bearer dev-token; put off 1x; Error from server (ServiceUnavailable): the server is currently unable to handle the request (get pods)").differs("we try again without Retry-After too, and tell what the server said", "https dev-space Bearer dev-token; put off 4x; Error from server (ServiceUnavailable): no").answers(&[status(503, "no")]),
-        case("put off for ever", "--request-timeout 3s", "https dev-space Bearer dev-token; put off 3x; client rate limiter Wait returned an error").differs("we say what the server said", "https dev-space Bearer dev-token; put off 3x; Error from server (TooManyRequests): too busy")
+        case("put off for ever", "--request-timeout 3s", "https dev-space Bearer dev-token; put off 3x; times out").differs("we say what the server said", "https dev-space Bearer dev-token; put off 3x; Error from server (TooManyRequests): too busy")
             .answers(&[busy(503, "Retry-After: 1\r\n")]),
     ]
 }
