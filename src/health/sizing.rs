@@ -117,7 +117,7 @@ pub(crate) fn resolved(data: &DataProfile, before: &Ensemble, mismatches: &[Mism
                 ensemble.memory = Quantity::from_mebibytes(memory);
                 ensemble.heap = ensemble
                     .heap
-                    .map(|_| Quantity::from_mebibytes(memory * 6 / 10));
+                    .map(|_| Quantity::from_mebibytes(memory * HEAP_PERCENT / 100));
                 if heap_flags::max_from_flags(&ensemble.jvm_flags).is_some() {
                     ensemble.jvm_flags = heap_flags::without_maximum(&ensemble.jvm_flags);
                 }
