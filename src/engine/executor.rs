@@ -1,4 +1,5 @@
-//! Performs one step of a plan. An unknown outcome is reported to the driver, which observes again.
+//! Performs one step of a plan, such as deleting a pod with its grace period. An unknown outcome is
+//! reported to the driver, which observes again.
 
 pub(crate) mod reconfig_and_write_barrier;
 

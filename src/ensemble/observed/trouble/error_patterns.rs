@@ -1,5 +1,5 @@
-//! Recognises the error messages of Kubernetes, container runtimes and registries, and which of
-//! them are transient.
+//! Lists the error messages of Kubernetes, container runtimes and image pulls, and tells the
+//! transient ones from the permanent ones.
 
 /// Timeouts, throttling, conflicts and server errors, in lower case.
 const TRANSIENT: [&str; 21] = [

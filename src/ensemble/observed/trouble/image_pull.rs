@@ -1,4 +1,4 @@
-//! Diagnoses image pull failures.
+//! Diagnoses image pull failures from a container's state. Their messages are in `error_patterns`.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::FailingContainer;
