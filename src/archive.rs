@@ -1,8 +1,9 @@
-//! Copies the data of an ensemble, writes it as an archive, and reads ZooKeeper data in any form. Backups
-//! build on it, and so do the guard and `replace`.
+//! Copies the data of an ensemble (`capture`), writes it as an archive (`archive_writer`) to its
+//! `destination`, and reads any ZooKeeper data. Backups, the guard and `replace` build on it.
 //!
-//! Every verb reads data through `reader`. It opens an `input_source` as a `container` of files, lets `layout_detection` decide what those files
-//! are, and reads them as a backup (`manifest`) or as a server's data directory (`data_dir`).
+//! Every verb reads data through `reader`. It opens an `input_source` as a `container` of files,
+//! lets `layout_detection` decide what those files are, and reads them as a backup (`manifest`) or
+//! as a server's data directory (`data_dir`).
 
 pub(crate) mod archive_writer;
 pub(crate) mod capture;

@@ -1,5 +1,6 @@
-//! Captures an ensemble's data and builds its manifest. The data comes from the leader through the
-//! observer protocol, from an AdminServer as a fallback, or from a server's disk.
+//! Captures an ensemble's data for `backup` and builds its manifest. The data comes from the leader
+//! (`observer`), from an AdminServer as a fallback (`admin_server`), or from a server's disk.
+//! This file holds the limit on retries after a change of leader, and the timeout for the election.
 
 mod admin_server;
 mod find_leader;

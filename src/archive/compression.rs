@@ -1,4 +1,5 @@
 //! Compresses backups, and decompresses any file according to its first bytes.
+//! It lists the methods, such as gzip and zstd, with their file extensions and memory limits.
 
 use std::io;
 use std::io::BufRead;

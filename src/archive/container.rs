@@ -1,4 +1,5 @@
-//! A folder, a tar or zip archive, or a single file, seen as a list of files. Nothing is ever unpacked under its own name.
+//! Presents a `folder`, a `tar` or `zip` archive, or a single file as a list of files, which
+//! `file_listing` classifies. Nothing is ever unpacked under its own name.
 
 pub(super) mod file_listing;
 mod folder;

@@ -1,5 +1,6 @@
 //! Loads a server's data directory as the server would (`FileTxnSnapLog.restore`): the newest valid snapshot, then every later
 //! transaction. Unlike the server, it reports every sign that something is missing.
+//! It holds the limit on the snapshots that are tried.
 
 use std::fs::File;
 use std::io;

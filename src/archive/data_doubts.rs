@@ -1,4 +1,5 @@
 //! Asks whether an ensemble's data is in doubt, so that an older copy may be the last good one.
+//! It compares the trees of the servers for `backup` and `restore --discard`.
 
 use crate::cluster::observe::data_comparison::compare_data;
 use crate::cluster::observe::observe_any;

@@ -1,5 +1,6 @@
-//! Writes a backup to standard output, a device, a file or a bucket. A file gets its final name
-//! only when it is complete.
+//! Writes a backup to standard output, a device, a file or an S3 bucket, and prints the summary of
+//! `backup`. A file gets its final name only when it is complete.
+//! It also decides whether a new backup may overwrite an existing file.
 
 use std::fs::File;
 use std::fs::OpenOptions;

@@ -1,5 +1,6 @@
-//! Encrypts and decrypts streams in the age format. No message repeats a key, because even the
-//! value of `--encrypt-to` may be a private key by mistake.
+//! Encrypts and decrypts backups in the age format, and parses the keys of `--encrypt-to` and
+//! `--decrypt-with`. No message repeats a key, because even the value of `--encrypt-to` may be a
+//! private key by mistake.
 
 use std::collections::HashSet;
 use std::io;

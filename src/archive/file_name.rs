@@ -1,4 +1,5 @@
 //! Generates and recognises the default file names of backups.
+//! Retention (`--keep`) prunes only the files with such a name.
 
 use clap::ValueEnum as _;
 use jiff::Timestamp;

@@ -1,4 +1,5 @@
 //! Recognises a file's format by its first bytes.
+//! It holds the table of signatures, and the name of each format in error messages.
 
 use std::fmt;
 use std::io;

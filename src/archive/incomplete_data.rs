@@ -1,4 +1,5 @@
-//! Signs that readable data may be incomplete.
+//! Lists the signs that readable data may be incomplete, with the words of each warning and the
+//! hints, such as `--allow-inexact`. It also says which of them a crash can explain.
 
 use crate::zookeeper::snapshot::txn_log::Ending;
 

@@ -1,4 +1,5 @@
-//! Writes and parses a backup's `manifest.json`, and checks it against the data.
+//! Defines the fields of a backup's `manifest.json`, writes and parses it with its checksum, and
+//! checks it against the data. It holds the limit on the top-level znodes that a manifest lists.
 
 use std::collections::BTreeSet;
 use std::io;

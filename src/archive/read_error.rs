@@ -1,4 +1,4 @@
-//! The reasons why data cannot be read, and the hints for each.
+//! Words the error messages and hints for a backup or a data directory that cannot be read.
 
 use std::io;
 use std::path::Path;

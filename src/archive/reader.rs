@@ -1,4 +1,6 @@
 //! Reads ZooKeeper data from a backup, a data directory or a snapshot.
+//! It warns of inexact or incomplete data, and refuses to restore that without `--allow-inexact`.
+//! It holds the limits on nested archives and on the size of `secrets.json`.
 
 use std::io;
 use std::io::Read;

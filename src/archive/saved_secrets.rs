@@ -1,4 +1,5 @@
-//! The Secrets that an encrypted backup carries, so that clients can log in after a restore.
+//! Collects the Secrets that an encrypted backup carries in `secrets.json`, so that clients can log
+//! in after a restore: the CAs, the passwords and the client certificates.
 
 use std::collections::BTreeMap;
 

@@ -3,6 +3,7 @@
 //!
 //! The names are encrypted with a key that derives from the ensemble's UID, so that the file alone
 //! reveals no user name.
+//! The header also has a hash of the ensemble's namespace and name. The names have a size limit.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;

@@ -1,5 +1,5 @@
-//! Finds the znodes that differ between two backups. Stores two hashes per znode, regardless of its
-//! size.
+//! Finds the znodes that differ in two backups, for `backup diff` and `repair`, and prints them
+//! with marks for added, removed and changed. Stores two hashes per znode, regardless of its size.
 
 use std::collections::BTreeMap;
 use std::collections::HashMap;

@@ -1,5 +1,6 @@
 //! The transactions that follow a snapshot. The logs are read and checked once, into a temporary file: an archive may hold them
 //! in any order, and a running server may still append to them.
+//! It also finds the gaps between their zxids, and holds the limit on the gaps that are recorded.
 
 use std::collections::BTreeSet;
 use std::fs::File;

@@ -1,4 +1,5 @@
 //! Fetches a snapshot from the AdminServer (ZooKeeper 3.9) of a server that accepts no observer.
+//! It holds the limit on retries, and the hints for a `backup` that fails both ways.
 //!
 //! The snapshot is exact only if no client writes while it is taken, which its digest shows. Each
 //! snapshot also stays on the server's disk until the next purge, so few are requested.

@@ -1,4 +1,5 @@
 //! Finds the leader by querying the servers. Only the leader has all data and accepts observers.
+//! It also words the errors of a `backup` that finds no leader, or one outside the namespace.
 
 use std::collections::BTreeSet;
 

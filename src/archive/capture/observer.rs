@@ -1,5 +1,6 @@
 //! Receives all data of an ensemble by briefly joining its leader as an observer. The tree is
 //! stored in an unnamed file, which disappears when the process exits.
+//! It holds the idle timeout of this transfer, and reports the progress of `backup`.
 
 use std::fs::File;
 use std::io;

@@ -1,4 +1,5 @@
-//! Captures the tree as it was before a moment, from the servers' logs or from a copy of them.
+//! Captures the tree as it was before a moment, for `backup --before`, from the servers'
+//! transaction logs or from a copy of them.
 
 use std::time::Duration;
 

@@ -1,4 +1,6 @@
 //! Lists the files of a folder or an archive, and classifies them by name and first bytes.
+//! It holds the limits on the number of files and on the size of a name, a manifest and a
+//! transaction log, and the lists of usual data folders and of compressed suffixes.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
