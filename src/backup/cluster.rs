@@ -1,4 +1,5 @@
-//! The requests that only schedules and restores make.
+//! Groups the Kubernetes requests that only restores make: `in_place_objects` has those for the
+//! disks and the identity, and `known_users` reads the users' Secrets.
 
 pub(crate) mod in_place_objects;
 pub(crate) mod known_users;

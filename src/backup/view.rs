@@ -1,4 +1,5 @@
-//! The output of `backup show`: one znode of a backup and its subtree.
+//! Defines the output of `backup show` for one znode and its subtree: the JSON fields and
+//! the heading of `-o wide`. The table and its columns come from `view::subtree_usage`.
 
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! The procedures that schedule backups and restore them.
+//! Groups the procedures that schedule backups (`schedule`) and restore them (`restore`).
 
 pub(crate) mod restore;
 pub(crate) mod schedule;

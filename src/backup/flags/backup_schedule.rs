@@ -1,4 +1,6 @@
-//! The flags that describe a backup schedule, from the command line, an ensemble file or a CronJob.
+//! Checks and renders the flags of a backup schedule, from the command line, an ensemble file or a
+//! CronJob. It holds the jobs' default retention (`--keep`), their default timeout, and the list of
+//! compression methods that a schedule accepts.
 
 use std::collections::BTreeSet;
 use std::num::NonZeroU32;

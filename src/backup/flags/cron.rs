@@ -1,4 +1,5 @@
 //! Validates the schedule of a CronJob in the dialect of Kubernetes (`robfig/cron` v3), and refuses one that never runs.
+//! It holds the ranges of the cron fields and the macros, such as `@daily`, for `--schedule`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Restores data to a new ensemble, over an existing one (`in_place`), or in part (`subtree`).
+//! Its children restore to a new ensemble (`new_ensemble`), over an existing one (`in_place`),
+//! in part (`subtree`), or only the Secrets (`secrets_only`).
 
 mod access_notes;
 mod current_access;

@@ -1,4 +1,5 @@
-//! Describes what a restore means for each user's clients.
+//! Prints the warnings and hints on what a restore means for each user's clients: repaired ACLs,
+//! missing passwords and other digest logins, of which it lists a limited number.
 
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;

@@ -1,4 +1,5 @@
 //! Compares data that is restored to an existing ensemble with its users. The Secrets win.
+//! It decides which ACLs to repair, and holds the limit on the ACLs that are read from the servers.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

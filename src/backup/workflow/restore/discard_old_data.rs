@@ -1,5 +1,6 @@
 //! `restore --discard`: deletes the pre-restore data from the first disk. Must not touch data that
 //! a server uses.
+//! It asks for confirmation, and refuses while the old data may be the last good copy.
 
 use crate::archive::data_doubts::DataDoubts;
 use crate::backup::workflow::restore::step_report::StepReport;

@@ -1,5 +1,6 @@
 //! Repairs an ensemble whose servers refuse their disks, by giving it the UUID of those disks. It
 //! changes no data, and runs as a `create`, which starts the servers again after an interruption.
+//! It also words the warning that `repair --quorum` shows before this repair.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
 //! Performs the steps of `plan::restore` until `create` can start the servers.
+//! It drives an in-place restore, and holds the interval at which it checks the change lease.
 
 use std::path::Path;
 use std::time::Duration;

@@ -1,7 +1,9 @@
-//! Runs the helper pod that fills a disk, reads it, or swaps its data.
+//! Runs the helper pod of a restore, which fills a disk, reads it, or swaps its data.
+//! It uploads and downloads the data, and holds the minimum timeout for connecting to the pod.
 //!
-//! All runs use the same name for that pod, and any run may stall while another takes over. A run therefore deletes a pod only by
-//! its uid, and only if it created the pod or still owned the disks after it saw the pod.
+//! All runs use the same name for that pod, and any run may stall while another takes over. A run
+//! therefore deletes a pod only by its uid, and only if it created the pod or still owned the disks
+//! after it saw the pod.
 
 use std::cell::RefCell;
 use std::fs::File;

@@ -1,4 +1,6 @@
 //! Gives an ensemble that is created from a backup its CAs, users and client certificates.
+//! It generates missing passwords, prints where each credential comes from, and holds the limit on
+//! the names in ACLs for which a Secret is looked up.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! Restores data to the first disk for `create --from` and `clone`.
+//! Restores data to a new ensemble for `create --from` and `clone`, and starts its servers.
+//! It also serves a `restore` that only fills the first disk. `first_disk` does the writing.
 
 use std::path::Path;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Selects the newest data from the disks of stopped servers, and saves a local copy of each disk.
+//! Selects the newest data from the disks of stopped servers for `repair --quorum`, and saves a
+//! local copy of each disk. It words the errors that leave the choice to the user (`--lost`).
 
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! The permissions that restoring data requires.
+//! Lists the RBAC permissions that a restore requires: to a new disk, with `--path` or in place.
 
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;

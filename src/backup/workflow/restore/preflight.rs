@@ -1,4 +1,6 @@
-//! Checks and confirmation before all servers are stopped. Changes nothing.
+//! Checks an in-place `restore` or `repair --quorum` before all servers stop. Changes nothing.
+//! It words their refusals and warnings, and the confirmation prompt that asks the user
+//! to type the ensemble's name (`--confirm`).
 
 use std::path::Path;
 

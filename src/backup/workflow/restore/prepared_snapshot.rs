@@ -1,4 +1,5 @@
 //! Prepares a full backup as a snapshot for an ensemble's first disk.
+//! It drops the sessions and ephemeral znodes, repairs ACLs, and picks the stored settings to keep.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

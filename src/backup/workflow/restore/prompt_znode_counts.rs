@@ -1,4 +1,5 @@
 //! Counts the znodes under each top-level znode, for the confirmation prompt of a restore.
+//! It holds the limit on the top-level znodes that the prompt lists.
 
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::logins::Login;

@@ -1,4 +1,5 @@
-//! Backs an ensemble up before its data or its servers are replaced.
+//! Takes the safety backup of an ensemble before its data or its servers are replaced, as in an
+//! in-place restore or an adoption.
 
 use std::path::Path;
 use std::time::Duration;

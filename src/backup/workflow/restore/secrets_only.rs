@@ -1,5 +1,6 @@
-//! Creates an ensemble's missing Secrets from a backup. It overwrites nothing and restarts nothing,
-//! so it takes no change lease, and works while another change is stuck.
+//! Creates an ensemble's missing Secrets from a backup, for `restore --secrets-only` and before an
+//! in-place restore. It overwrites nothing and restarts nothing, so it takes no change lease, and
+//! works while another change is stuck.
 
 use std::collections::BTreeSet;
 

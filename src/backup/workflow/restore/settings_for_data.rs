@@ -1,5 +1,6 @@
 //! Checks that an ensemble's settings suit the restored data. A new ensemble's settings are raised,
 //! and an unsuitable existing ensemble is refused.
+//! It also checks the disk's free space, and warns about the applications found in the data.
 
 use crate::cluster::server::disk_usage_and_cleanup;
 use crate::engine::Context;

@@ -1,4 +1,6 @@
 //! `restore --path`: restores a znode and its descendants into a running ensemble.
+//! It also serves `--to` and `--transactions`, and asks the question of `--overwrite`. It holds the
+//! request timeout, and the limit on the gap that is filled in a sequential znode's counter.
 
 use std::time::Duration;
 

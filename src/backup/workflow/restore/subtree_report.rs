@@ -1,4 +1,4 @@
-//! Says what a subtree restore writes, and names every znode that it leaves different.
+//! Summarises what `restore --path` writes, and names every znode that it leaves different.
 
 use std::collections::BTreeMap;
 use std::collections::HashSet;

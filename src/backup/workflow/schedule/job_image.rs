@@ -1,4 +1,5 @@
-//! Chooses the image of a schedule's jobs.
+//! Chooses the image of a backup schedule's jobs from `--image`, the default and the existing
+//! schedule, and words the notice that names it.
 
 use crate::ensemble::intent::image;
 use crate::ensemble::settings::servers::IMAGE;

@@ -1,4 +1,5 @@
-//! Builds the objects of a backup schedule.
+//! Lists the RBAC permissions of `backup` and of a schedule's jobs, and puts the schedule's objects
+//! in order. `manifest::scheduled_backup_objects` builds the CronJob.
 
 use std::collections::BTreeSet;
 

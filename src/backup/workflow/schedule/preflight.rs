@@ -1,4 +1,5 @@
-//! The checks that precede writing a backup schedule.
+//! Checks, before a backup schedule is written, that its jobs' claim and Secret exist, and
+//! that no unrelated object has one of its names.
 
 use serde_json::json;
 
