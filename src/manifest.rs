@@ -1,4 +1,5 @@
 //! Builds Kubernetes objects from the intent. This layer is pure.
+//! Each child builds one kind of object or a part of one, and this file collects an ensemble's set.
 
 pub(crate) mod client_secret;
 pub(crate) mod config_maps;

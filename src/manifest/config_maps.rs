@@ -1,4 +1,5 @@
-//! The ConfigMaps: the intent, the servers' configuration, the seal.
+//! Builds the ConfigMaps of the desired state (intent), the servers' configuration and the seal.
+//! It renders `zoo.cfg`, embeds the start scripts and `logback.xml`, and hashes them for the name.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

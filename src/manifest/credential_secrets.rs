@@ -1,4 +1,5 @@
 //! Builds and reads the Secrets with certificates and with users' passwords.
+//! It names the keys of a password rotation, and lists the host names that TLS certificates need.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! The pod disruption budget.
+//! Builds the PodDisruptionBudget, whose `minAvailable` limits the eviction of servers.
 
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use k8s_openapi::api::policy::v1::PodDisruptionBudgetSpec;

@@ -1,5 +1,5 @@
-//! The environment variables of the server container, which the start script and `zkServer.sh`
-//! read.
+//! Builds the environment variables of the server container, which the start script and
+//! `zkServer.sh` read. They pass on the heap size, the JVM flags and the TLS and SASL settings.
 
 use k8s_openapi::api::core::v1::EnvVar;
 use k8s_openapi::api::core::v1::EnvVarSource;

@@ -1,5 +1,6 @@
 //! The identity Secret: the UUID that the ensemble's disks carry, and the superuser's password. It
 //! is created once and never reapplied.
+//! This file builds it, names its keys, and formats the UUID, the password and digest ids.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

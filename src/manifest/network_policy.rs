@@ -1,5 +1,6 @@
 //! The NetworkPolicy that admits only members to the quorum ports, and the ensemble's clients to the
 //! client ports.
+//! It holds the limit on port entries, and the source address of probes in Istio's ambient mode.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,6 @@
-//! The pod of a server: probes, volumes, security.
+//! Builds the pod template of a server: its ports, resources, volumes and security context.
+//! It holds the periods, timeouts and failure thresholds of the startup, readiness and liveness
+//! probes, and the termination grace period.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
 //! Merges the user's `--pod-template` into the generated pod template.
+//! It also validates that template, and words the errors for an unknown field or a wrong type.
 
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 use serde_json::Value;

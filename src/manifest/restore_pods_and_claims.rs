@@ -1,5 +1,6 @@
 //! The objects for restoring data while no server runs: the first server's claim, as its
 //! StatefulSet would create it, and the helper pods that fill a disk, read it, or swap its data.
+//! It holds the helper pod's deadline, and the margin by which a restore raises the epoch.
 
 use k8s_openapi::api::core::v1::Affinity;
 use k8s_openapi::api::core::v1::Container;

@@ -1,4 +1,5 @@
 //! One StatefulSet per server: at most one pod and one disk per id, and the plugin chooses which server restarts when.
+//! This file builds it, with the template of its PersistentVolumeClaim.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::apps::v1::StatefulSetSpec;

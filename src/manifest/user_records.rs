@@ -1,4 +1,5 @@
-//! The records of which passwords are valid and which users were deleted.
+//! Reads and writes the records of which passwords are valid, which users were deleted, and which
+//! client Secrets exist. They are annotations and keys of the identity and of the users' Secrets.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
