@@ -1,5 +1,6 @@
 //! The record of an adoption in the intent. Every step first advances this record, and the objects
 //! of both ensembles are a function of it, so any run can continue where another stopped.
+//! It also holds the phases of `adopt`, its labels and the id of the first temporary server.
 
 pub(crate) mod jaas;
 pub(crate) mod observed;

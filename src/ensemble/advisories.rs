@@ -1,5 +1,5 @@
-//! The vulnerabilities that Apache has published for ZooKeeper 3.8 and 3.9. The release checklist in
-//! `krew/README.md` keeps the table current.
+//! The vulnerabilities (CVEs) that Apache has published for ZooKeeper 3.8 and 3.9, and the warning
+//! about them. The release checklist in `krew/README.md` keeps the table current.
 
 use crate::ensemble::Version;
 

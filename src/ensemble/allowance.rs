@@ -1,5 +1,5 @@
-//! The time that fixed limits gain when the heap can hold more data than the default heap: twice the
-//! difference between the two forecasts, because a forecast can be off by that factor.
+//! The time that fixed timeouts gain when the heap can hold more data than the default heap: twice
+//! the difference between the two forecasts, because a forecast can be off by that factor.
 
 use std::time::Duration;
 

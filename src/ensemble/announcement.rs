@@ -1,6 +1,7 @@
 //! The announcement of the change in progress: its goal, start time and author. It is stored with
 //! the intent so that concurrent commands see each other. The planner decides which changes may run
 //! together.
+//! It also holds the duration of the change lease, and the words that describe a running change.
 
 pub(crate) mod user_goal;
 

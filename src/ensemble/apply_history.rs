@@ -1,4 +1,5 @@
 //! What `apply` remembers of its runs, and of the changes that people made between them.
+//! It holds the limits on how many releases, with their consents, and how many files are kept.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,6 @@
 //! What each action on a server assumes about the live objects, which people and controllers may
 //! have edited. Changing verbs check their own actions, and `status` checks those that may come.
+//! The table of assumptions comes with the message and the advice for each violation.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

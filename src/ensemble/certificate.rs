@@ -1,5 +1,5 @@
-//! An ensemble's TLS Secrets. `key_store` decides what a server loads, and `verification` what its
-//! clients accept.
+//! The names and data keys of an ensemble's TLS Secrets. `key_store` decides what a server loads,
+//! and `verification` what its clients accept.
 
 pub(crate) mod client_record;
 pub(crate) mod client_secret;

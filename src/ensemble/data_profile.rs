@@ -1,4 +1,5 @@
 //! The properties of a tree that matter to the servers that load it and to the clients that use it.
+//! It holds the warnings of a restore about the applications in the tree, such as Kafka or Patroni.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,5 +1,5 @@
-//! The names and the recorded state of a move to new disks. Its progress is not recorded, because
-//! the claims show it.
+//! The names and the recorded state of a move to new disks (`update --replace-disks`).
+//! Its progress is not recorded, because the claims show it.
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;

@@ -1,4 +1,4 @@
-//! Parses a duration as kubectl's flags write it.
+//! Parses a duration as kubectl's flags write it, such as that of `--timeout`, up to a maximum.
 
 use std::time::Duration;
 

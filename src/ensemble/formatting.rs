@@ -1,4 +1,4 @@
-//! Formats server ids, counts and checksums for messages.
+//! Formats server ids, counts with their plurals, and checksums for messages, and shortens texts.
 
 use std::fmt::Display;
 

@@ -1,5 +1,6 @@
 //! The intent: the validated desired state of an ensemble. It is the only input of `manifest`, and
 //! is stored as `ensemble.json` in the ensemble's ConfigMap.
+//! Its validation spans several settings, and holds the limit on the heap's share of the memory.
 
 mod admitted_clients;
 pub(crate) mod harmful_settings;

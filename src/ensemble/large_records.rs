@@ -1,4 +1,5 @@
 //! Chooses the setting with which the servers can read a long transaction.
+//! It holds the headroom by which the advised `jute.maxbuffer` limit exceeds the transaction.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;

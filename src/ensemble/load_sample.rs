@@ -1,4 +1,4 @@
-//! One reading of a server's counters. The difference between two gives its rates.
+//! One reading of a server's metrics. The difference between two gives the rates that `top` shows.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

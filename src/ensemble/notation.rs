@@ -1,5 +1,6 @@
 //! Names settings and consents as the user writes them: as flags, as fields of an ensemble file, or
 //! as values of the chart.
+//! It also lists the consents, such as `--force` and `--weaken-security`.
 
 use serde_json::json;
 

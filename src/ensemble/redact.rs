@@ -1,5 +1,6 @@
 //! Redacts text and JSON. A system property or an environment variable is shown only if it is known
 //! to be harmless. In free text, such as a log or an annotation, only a name can suggest a secret.
+//! It holds the placeholder, the list of harmless properties and the patterns that find passwords.
 
 use std::sync::LazyLock;
 

@@ -1,5 +1,6 @@
 //! The reasons why a server rejects a client, and the log line or counter that shows each. They come
 //! from ZooKeeper's connection factories, `ZooKeeperServer`, `AuthenticationHelper` and `RequestThrottler`.
+//! It holds how much of a log is read, and the thresholds from which rejections are persistent.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,5 +1,6 @@
-//! The table of an ensemble's settings, and their defaults. The flags, the fields of an
-//! ensemble file, `--unset`, `export`, plans and `--weaken-security` are all derived from it.
+//! Gives an ensemble's settings as fields, compares them, and builds the default ensemble.
+//! The flags, the fields of an ensemble file, `--unset`, `export`, plans and `--weaken-security`
+//! all derive from `table`. `servers`, `pods` and `access` hold the names and default values.
 
 pub(crate) mod access;
 pub(crate) mod definition;

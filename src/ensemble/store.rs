@@ -1,5 +1,6 @@
 //! Decodes the records that the plugin stores in a cluster and in backups, in the formats of all
 //! releases. The rest of the program sees only today's types.
+//! It holds the number of the newest format, and the keys of the intent ConfigMap.
 
 mod earlier_goals;
 pub(crate) mod file_defaults;

@@ -1,4 +1,4 @@
-//! ZooKeeper's version numbers.
+//! Parses ZooKeeper's version numbers, and says which releases have bugs that lose data.
 
 use std::fmt;
 use std::str::FromStr;

@@ -1,4 +1,5 @@
 //! Reads and writes sections of a JAAS configuration file (`javax.security.auth.login.Configuration`).
+//! An adoption takes the source's SASL users and passwords from it.
 
 use std::collections::BTreeMap;
 

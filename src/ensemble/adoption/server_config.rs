@@ -1,4 +1,4 @@
-//! The configuration with which a server of the source runs.
+//! The `zoo.cfg` entries and system properties with which a server of an adoption's source runs.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
 //! The objects of the ensemble that is adopted, as the preflight found them.
+//! It also words the advice on deleting the resource of the source's operator.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,4 @@
-//! The goal of a change to one user.
+//! The goal of a change to one user, with its description and the `user` command that resumes it.
 
 use crate::ensemble::Chroot;
 use crate::ensemble::EnsembleName;

@@ -1,4 +1,5 @@
 //! The Secrets that `tls client --secret` wrote, and whether their holders can connect.
+//! It holds the default and the maximum lifetime of a client certificate (`--days`).
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::certificate::client_record::ClientRecord;

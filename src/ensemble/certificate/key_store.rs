@@ -1,5 +1,6 @@
 //! Decides whether a server can load a certificate and its key. The rules are those of the pods'
 //! script, `secure.sh`, and of Java's parser.
+//! It holds the limits on file size and chain length, and the remedy for each problem.
 
 use rustls::pki_types::PrivateKeyDer;
 

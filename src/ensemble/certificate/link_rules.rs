@@ -1,5 +1,6 @@
 //! What Java and OpenSSL require of each certificate on a path to a trust anchor. OpenSSL's rules are
 //! those of security level 2, the default of Python, Debian and Ubuntu.
+//! The rules cover dates, key sizes, digests, key usages and extensions.
 
 use x509_parser::prelude::ParsedExtension;
 use x509_parser::prelude::X509Certificate;

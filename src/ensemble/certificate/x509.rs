@@ -1,4 +1,5 @@
-//! One X.509 certificate.
+//! Parses one X.509 certificate, and checks its signature, host names and expiry.
+//! It holds the thresholds from which a certificate expires soon or is due for renewal.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;

@@ -1,4 +1,5 @@
-//! Which clients the settings admit to the client ports.
+//! Decides which clients the NetworkPolicy admits to the client ports, with `--allow-from` or by
+//! default, and describes them in one line.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::network_policy::ClientSource;

@@ -1,4 +1,5 @@
-//! Settings that ZooKeeper accepts, but with which the servers would not start or a verb would fail.
+//! Refuses settings that ZooKeeper accepts, but with which the servers would not start or a verb
+//! would fail. It holds the table of harmful `zoo.cfg` values, and the size limit of annotations.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;

@@ -1,5 +1,6 @@
 //! Parses container image references (`distribution/reference`):
 //! `[HOST[:PORT]/]PATH[:TAG][@DIGEST]`.
+//! It also lists the images that are incompatible with the official one, and detects unpinned tags.
 
 /// ZooKeeper images that are configured differently from the official one.
 const INCOMPATIBLE_IMAGES: &[&str] = &[

@@ -1,5 +1,6 @@
 //! Finds the settings that another overrides, that the servers ignore or read differently, or with
 //! which no session can live. New ones are refused, and `check` reports those that are stored.
+//! It holds the minimum session timeout, and the minimum timeout between the servers.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
 //! Ensemble names, and the object names derived from them.
+//! It holds the maximum length of a name, and names the pods, Services, Secrets and ConfigMaps.
 
 use std::fmt;
 use std::str::FromStr;

@@ -1,4 +1,5 @@
-//! The scheduling constraints and user of an ensemble's pods.
+//! The scheduling constraints and user of an ensemble's pods: anti-affinity, tolerations, and the
+//! default topology keys and user id.
 
 use std::collections::BTreeMap;
 

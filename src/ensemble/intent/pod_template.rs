@@ -1,4 +1,5 @@
 //! Validates and merges the user's additions to the server pods (`--pod-template`).
+//! It lists the allowed fields, and the reserved environment variables, annotations and volumes.
 
 pub(crate) mod references;
 

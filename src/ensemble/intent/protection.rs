@@ -1,5 +1,6 @@
 //! The settings without which an ACL protects nothing from whoever reaches a port. Every new ensemble
 //! has them, and an earlier one gets them from `update`.
+//! They restrict the whitelist of four-letter words and the AdminServer, and turn on quorum TLS.
 
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::tls_stage::QuorumTls;

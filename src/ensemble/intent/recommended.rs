@@ -1,6 +1,7 @@
 //! The defaults of new ensembles that earlier releases did not have. An ensemble records them when
 //! it is created, so upgrading the plugin never changes its servers. `docs/settings.md` has the
 //! reason for each.
+//! They cover `syncLimit`, the commit processor, the CPU request and the provider of `--metrics`.
 
 use std::collections::BTreeMap;
 

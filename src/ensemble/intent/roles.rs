@@ -1,5 +1,6 @@
 //! Assigns roles to server ids: servers 1 to N are voters, and the next K are observers. A
 //! scale-down therefore removes the highest ids.
+//! It also holds the maximum number of observers, and resizes the intent for `scale`.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

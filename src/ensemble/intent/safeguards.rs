@@ -1,5 +1,6 @@
-//! The settings that keep an ordinary client from hurting the ensemble or itself. Every new ensemble has
-//! them, and an earlier one gets them from `update`.
+//! The settings that keep an ordinary client from hurting the ensemble or itself. Every new
+//! ensemble has them, and an earlier one gets them from `update`. They include the defaults of
+//! `maxSessionTimeout`, `preAllocSize` and `jute.maxbuffer.extrasize`, and the purge by age.
 
 use std::collections::BTreeMap;
 

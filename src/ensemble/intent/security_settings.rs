@@ -1,4 +1,5 @@
 //! The TLS and authentication settings of the desired state, and the `zoo.cfg` keys that they set.
+//! It holds the default cipher suites, the plugin's SASL user and the schemes of `--require-auth`.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

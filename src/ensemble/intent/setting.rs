@@ -1,4 +1,5 @@
-//! Validates `zoo.cfg` settings, and rejects keys that are fixed for data safety or look misspelt.
+//! Validates `zoo.cfg` settings (`--config`), and refuses keys that are fixed for data safety or
+//! look misspelt. It lists the required four-letter words, and `keys` has the tables of keys.
 
 pub(crate) mod keys;
 

@@ -1,4 +1,5 @@
-//! The number of voters, and the resulting quorum size and fault tolerance.
+//! The number of voters (`--replicas`), and the resulting quorum size and fault tolerance.
+//! It holds the default and the maximum, and the warning about an even number.
 
 use std::fmt;
 use std::str::FromStr;

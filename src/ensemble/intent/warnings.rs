@@ -1,4 +1,4 @@
-//! Warnings about valid but risky settings in an intent.
+//! Words the warnings about valid but risky settings in an intent, and about likely typos.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;

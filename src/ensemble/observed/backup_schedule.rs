@@ -1,4 +1,5 @@
 //! The observed state of an ensemble's scheduled backups.
+//! It also holds the image of this release, and estimates the longest interval of a cron schedule.
 
 use serde::Deserialize;
 use serde::Serialize;

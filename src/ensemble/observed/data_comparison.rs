@@ -2,6 +2,7 @@
 //!
 //! No single sample proves that. A server changes its tree before it advances its zxid, and it
 //! counts digest mismatches while it replays transactions that its snapshot already had.
+//! The numbers of samples that confirm a difference are therefore set here.
 
 use std::fmt;
 

@@ -1,4 +1,5 @@
-//! The observed state of the servers' disks.
+//! Derives from the observed state which disks are being lost, belong to another ensemble,
+//! or may hold data. It holds the error texts of a full, read-only or inaccessible disk.
 
 use std::collections::BTreeSet;
 

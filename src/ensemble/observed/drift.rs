@@ -1,4 +1,5 @@
 //! Drift: external edits to an ensemble's objects.
+//! It finds edited fields and images, stray pods and changed labels, and suggests the relabelling.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What admission says to the pods of a restore and a backup.
+//! What admission says to the helper pods of a restore and a backup in a dry run, with the remedy.
 
 pub(crate) const HELPER_REMEDY: &str = "these pods inherit the ensemble's labels, pod labels and CPU limit; \
     add what is required, or have an administrator widen the LimitRange or exempt the label \

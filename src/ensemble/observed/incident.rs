@@ -1,4 +1,5 @@
-//! Recognises the lines of a server's log that explain an election.
+//! Recognises the lines of a server's log that explain an election, such as a slow fsync or a
+//! timeout. It holds the maximum age of a reported election.
 
 use std::time::Duration;
 

@@ -1,4 +1,6 @@
 //! The facts that cost extra requests, which only reports and the guard fetch.
+//! They cover znodes, disk usage and the AdminServer's diagnostics.
+//! It holds the thresholds for a stale snapshot and for a session with many paths.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! The figures that need all of a server's metrics. A probe stops reading them early.
+//! The figures that need all of a server's metrics, such as the write and fsync latencies and the
+//! heap size. A probe stops reading them early.
 
 use std::time::Duration;
 

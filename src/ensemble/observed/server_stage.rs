@@ -1,4 +1,5 @@
-//! Derives a server's lifecycle stage from its pod and its probe result.
+//! Derives a server's lifecycle stage, such as pending or crashed, from its pod and its probe
+//! result. It holds the word that users see for each stage.
 
 use std::fmt;
 

@@ -1,4 +1,5 @@
 //! The observed Services, and the servers to which they route.
+//! It also holds the time for which DNS may still deny that a recreated Service exists.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
 //! Whether a server stays in its quorum. One observation of it in sync does not show that.
+//! It decides how long a canary must stay in sync in the trial of an update's new settings.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

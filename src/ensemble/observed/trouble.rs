@@ -1,5 +1,7 @@
 //! Diagnoses from the observed state why a server is not serving, and whether the cause is
 //! transient.
+//! It handles missing pods and bad disks, and holds the grace period of a new pod. Its children
+//! diagnose `pod`, `pending`, `image_pull`, `admission`, `election` and `unresponsive`.
 
 pub(crate) mod admission;
 mod election;

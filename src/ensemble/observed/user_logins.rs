@@ -1,4 +1,5 @@
 //! The observed users: their Secrets, and which servers accept them. It never includes a password.
+//! It also says why a password is unusable, and holds the maximum password length.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

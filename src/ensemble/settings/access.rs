@@ -1,4 +1,5 @@
-//! The names of the settings that decide who reaches the servers, and a rule between them.
+//! The names of the settings that decide who reaches the servers, and the rule that refuses
+//! routing settings, such as `--node-port`, unless the client Service is exposed.
 
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::service::ServiceType;

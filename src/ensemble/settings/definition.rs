@@ -1,4 +1,5 @@
-//! What each setting declares about itself. No field of `Setting` has a default, so none can be forgotten.
+//! What each setting declares about itself, and the headings of the help's groups of flags.
+//! No field of `Setting` has a default, so none can be forgotten.
 
 use serde_json::Value;
 

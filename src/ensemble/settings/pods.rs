@@ -1,4 +1,4 @@
-//! The names and defaults of the settings of the pods.
+//! The names of the settings of the pods, and the default of `--shutdown-delay`.
 
 use crate::ensemble::notation::Name;
 

@@ -1,4 +1,4 @@
-//! The names and defaults of the settings of the servers.
+//! The names of the settings of the servers, and the default image, storage, memory, heap and CPU.
 
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::heap_flags;

@@ -1,4 +1,4 @@
-//! The table of settings, in three groups.
+//! Joins the three groups of the table of settings: `servers`, `pods` and `access`.
 
 pub(crate) mod access;
 mod pods;

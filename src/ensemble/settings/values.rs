@@ -1,4 +1,5 @@
 //! Parses the values of settings, for flags and for the fields of an ensemble file.
+//! These include labels, tolerations, CIDRs and `--shutdown-delay`, whose upper limit is here.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

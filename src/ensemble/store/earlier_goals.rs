@@ -1,3 +1,4 @@
+//! Converts the goal in a change lease of an earlier release to today's format.
 //! Up to 0.1.2, the kind of a change was part of the text that identifies its desired state.
 
 use crate::ensemble::announcement::ChangeDetail;

@@ -1,4 +1,5 @@
-//! Tables of `zoo.cfg` keys, which `setting` uses for validation.
+//! Tables of `zoo.cfg` keys, which `setting` uses to validate `--config`. They hold the defaults,
+//! the known keys, the minimum values, and the refused keys, such as `forceSync`, with the reasons.
 
 use crate::ensemble::security::ADMIN_PORT_TEXT;
 use crate::ensemble::security::FIXED_CLIENT_PORT_REASON;

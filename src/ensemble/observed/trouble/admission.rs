@@ -1,4 +1,5 @@
-//! Diagnoses pods that the API server refuses to create.
+//! Diagnoses pods that the API server refuses to create, for example because of a ResourceQuota
+//! or OpenShift's security context constraints.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;

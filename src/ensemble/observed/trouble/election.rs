@@ -1,4 +1,5 @@
 //! Diagnoses running servers that cannot join a quorum.
+//! It holds the time limit after which a leader election counts as stuck.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;

@@ -1,4 +1,5 @@
 //! Classifies and shortens error messages from Kubernetes, containerd and Java.
+//! It finds the cause of a crash, such as unreadable data or a lack of memory, in a log's tail.
 
 use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::ContainerExit;

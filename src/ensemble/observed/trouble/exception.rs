@@ -1,4 +1,5 @@
 //! Searches the tail of a server's log for the exception that keeps it out of the quorum.
+//! It lists the unrelated exceptions, and cuts a log off where Java quotes a SASL password.
 
 use crate::ensemble::log_lines;
 use crate::ensemble::max_buffer_errors;

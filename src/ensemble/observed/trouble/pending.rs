@@ -1,4 +1,5 @@
 //! Diagnoses pending pods, distinguishing slow dependencies from permanent failures.
+//! It covers unschedulable pods and unbound claims, and holds the time limit for provisioning.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;

@@ -1,4 +1,5 @@
-//! Diagnoses from a pod's Kubernetes status why it is not running.
+//! Diagnoses from a pod's Kubernetes status why it is not running. It decides after how many
+//! crashes the failure is permanent, and holds the time limit for loading the data.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::FailingContainer;

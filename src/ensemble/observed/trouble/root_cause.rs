@@ -1,4 +1,5 @@
 //! Classifies why a server is down, by what would bring it back.
+//! It holds the thresholds for an overdue pod termination and for a recent out-of-memory crash.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;

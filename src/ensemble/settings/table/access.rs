@@ -1,4 +1,5 @@
 //! The settings that decide who reaches the servers: TLS, logins, the Service and the NetworkPolicy.
+//! Each entry defines a flag, such as `--sasl` or `--metrics`, with its help text and its parser.
 
 use std::collections::BTreeSet;
 use std::num::NonZeroU16;

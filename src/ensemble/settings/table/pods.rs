@@ -1,4 +1,5 @@
 //! The settings of the pods: scheduling, user, labels, annotations and the pod template.
+//! Each entry defines a flag, such as `--node-selector`, with its help text and its parser.
 
 use serde_json::json;
 

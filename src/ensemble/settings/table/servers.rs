@@ -1,4 +1,5 @@
 //! The settings of the servers: their number, image, disks, resources and configuration.
+//! Each entry defines a flag, such as `--memory` or `--log-level`, with its help text and parser.
 
 use serde_json::json;
 
