@@ -1,4 +1,4 @@
-//! Adoption: takes over an ensemble that another tool created.
+//! Adoption: `adopt` migrates an ensemble that another tool created to managed servers.
 //!
 //! `plan` decides each step, `manifest` builds its objects, and `workflow` performs it. The stored record
 //! is the core's `ensemble::adoption`.

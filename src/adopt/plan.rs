@@ -1,4 +1,5 @@
 //! The adoption planner: moves the votes and the clients of another tool's ensemble to new servers.
+//! It holds the lag limit of a server in sync, and the delays for endpoint and selector changes.
 //!
 //! No voter stops and no vote moves unless every voter is in sync. An id or a disk goes to a new
 //! server only after the old server's pod is gone and cannot come back.

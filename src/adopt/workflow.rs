@@ -1,4 +1,6 @@
-//! Takes over an ensemble that the plugin did not create, while its clients keep writing.
+//! Runs `adopt`, which takes over another tool's ensemble while its clients keep writing.
+//! It asks for confirmation, takes the change lease, turns TLS on at the end, and prints the
+//! result, the dry run, or the hints after a failure.
 
 mod healing;
 mod inspection;

@@ -1,4 +1,5 @@
-//! Detaches the source of an adoption from its tool, and stops its servers. It never deletes a disk.
+//! Detaches the source of an adoption from its tool, stops its servers, and restarts a stopped
+//! single server. It never deletes a disk.
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Pod;

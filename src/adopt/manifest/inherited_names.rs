@@ -1,4 +1,5 @@
-//! Leads the source's Services and pod names to the new servers.
+//! Builds the patches and DNS records that lead the source's Services and pod names to the new
+//! servers, and the patches that restore their selectors for `adopt --undo`.
 //!
 //! In the end, the names lead only to the client port. An old server that could reach the quorum
 //! ports would join with the id of a new one, and acknowledge writes in its name.

@@ -1,5 +1,6 @@
-//! The new servers during an adoption. They differ from ordinary servers only where the current
-//! phase requires it, so a server that needs no difference is never restarted to remove one.
+//! Builds the new servers' StatefulSets, scripts and SASL Secret during an adoption.
+//! They differ from ordinary servers only where the current phase requires it, so a server that
+//! needs no difference is never restarted to remove one.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Describes what the preflight found, what clients will notice, and what is left to do by hand.
+//! Words the summary and the warnings that `adopt` prints before its question: what the preflight
+//! found, the method, what clients will notice, and what is left to do by hand.
 
 use crate::adopt::plan::advice::preconditions::PolicyEffects;
 use crate::adopt::plan::inspection::Inspection;

@@ -1,4 +1,5 @@
-//! Finds every reason why a source cannot be adopted while it serves.
+//! Finds and words every reason why `adopt` refuses a source that it cannot adopt while it serves:
+//! its settings (such as TLS), pods, member list, Services and disruption budgets.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Predicts the steps of an adoption by running its planner against servers that never fail.
+//! Predicts the steps of an adoption, as `adopt --dry-run` shows them, by running its planner
+//! against servers that never fail.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

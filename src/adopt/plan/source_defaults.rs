@@ -1,4 +1,5 @@
 //! Derives the new ensemble's default settings from the source, and lists what is not carried over.
+//! It holds the `zoo.cfg` keys that `adopt` drops, the minimum memory and the default `tickTime`.
 
 use std::collections::BTreeMap;
 

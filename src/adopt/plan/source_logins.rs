@@ -1,4 +1,5 @@
-//! Takes over the source's SASL users, and the login that its servers use among themselves.
+//! Extracts the source's SASL users from its JAAS file, and the login that its servers use among
+//! themselves.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! Derives the record of the source, and the method that fits it, from an inspection.
+//! Derives the record of the source from an inspection, and chooses the method of the adoption:
+//! swap, seat by seat or copy.
 
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::core::v1::ServicePort;

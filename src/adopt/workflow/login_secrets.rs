@@ -1,4 +1,4 @@
-//! Stores the source's logins in Secrets of the new ensemble.
+//! Stores the source's SASL logins in Secrets of the new ensemble.
 
 use k8s_openapi::api::core::v1::Secret;
 

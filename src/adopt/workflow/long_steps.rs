@@ -1,5 +1,5 @@
-//! The steps of an adoption that wait for their own result: the DNS test, the image pull, the backup
-//! and the resize.
+//! The steps of an adoption that wait for their own result: the DNS test, the image pull, the
+//! backup and the resize. It holds the timeouts for DNS and for scheduling the pod that pulls.
 
 use std::time::Duration;
 

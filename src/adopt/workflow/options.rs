@@ -1,4 +1,5 @@
-//! The options of `adopt` other than the new ensemble's settings, and the permissions that it needs.
+//! The flags of `adopt` other than the new ensemble's settings, the default of `--dns-delay`, and
+//! the RBAC permissions that it needs.
 
 use std::path::PathBuf;
 use std::time::Duration;

@@ -1,4 +1,5 @@
 //! Decides the settings of an adoption, and refuses it before anything is changed.
+//! It also words the commands for a migration with downtime that a refusal suggests.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
 //! Connects the adoption planner to the cluster: applies the record, observes both ensembles, and
-//! performs the steps.
+//! performs the steps. It limits an observation's age, and how often it stops the same old servers.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;

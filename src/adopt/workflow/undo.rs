@@ -1,4 +1,4 @@
-//! Undoes an adoption that has not passed its point of no return.
+//! Undoes an adoption that has not passed its point of no return, for `adopt --undo`.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! The steps that are left to the user when an adoption is complete, in their order.
+//! Words the steps that are left to the user after `adopt`, in their order, such as removing the
+//! source from Helm, Argo CD, Flux or the Solr Operator.
 
 use serde_json::Value;
 

@@ -1,4 +1,5 @@
-//! Lists what the user must resolve before an adoption, and the risks that cannot be decided.
+//! Words what the user must resolve before `adopt`, and warns of risks that cannot be decided.
+//! It covers operators, GitOps, Helm, labels and NetworkPolicies, and the flags that waive a check.
 
 use crate::adopt::plan::advice::next_steps::solr_steps;
 use crate::adopt::plan::advice::surroundings::GitOps;

@@ -1,4 +1,5 @@
-//! The facts about the tools that control the source, and about the objects beside it.
+//! Identifies the Helm release, Argo CD Application, Flux object or SolrCloud that controls the
+//! source of an adoption, and holds the facts about the objects beside it.
 
 use std::collections::BTreeSet;
 use std::fmt;
