@@ -1,4 +1,5 @@
-//! The output of `diff`: how an ensemble's objects differ from the desired state.
+//! The output of `diff`: how an ensemble's objects differ from the desired state, as text, as JSON
+//! and as a table with its columns.
 
 use schemars::JsonSchema;
 use serde::Serialize;

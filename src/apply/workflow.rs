@@ -1,4 +1,6 @@
 //! Brings an ensemble to the state that its file declares.
+//! `survey` compares the two, `preflight` refuses or asks, `rounds` runs the workflows, and
+//! `outcome` checks and records the result.
 
 pub(crate) mod certificates;
 pub(crate) mod desired;

@@ -1,4 +1,5 @@
 //! Reads ensemble files from paths, directories and standard input.
+//! It holds the file extensions that `apply` reads in a directory.
 //!
 //! `node` parses the text, `shape` checks it against the types of `spec`, and `declare` passes the values to the parsers of
 //! the settings. `document` runs these steps for one document.

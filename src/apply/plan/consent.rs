@@ -1,4 +1,5 @@
-//! Decides which flags must allow the changes that a file asks for.
+//! Decides which changes of a file need `--delete-users`, `--replace-disks` or `--weaken-security`,
+//! and whether the given flags allow them, also when a release is repeated.
 
 use std::collections::BTreeSet;
 

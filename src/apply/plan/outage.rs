@@ -1,4 +1,5 @@
-//! Decides which problems make a run of `apply` fail after its work.
+//! Decides which findings make a run of `apply` fail after its work. It lists those that count as
+//! an outage. With `--scheduled`, every critical finding counts.
 
 use crate::ensemble::Observed;
 use crate::health::checks::diverged_data::DIVERGED_DATA;

@@ -1,4 +1,5 @@
 //! Renews the certificates that are due, and keeps the client Secrets that an ensemble file declares.
+//! It holds the threshold from which `apply` warns of a CA's expiry.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
 //! Refuses to create an empty ensemble where its file's backup destination has backups of it.
+//! It holds the timeout of the search. `apply --bootstrap=always` lifts the refusal.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Leaves in place what a person has changed since an unchanged file was applied.
+//! Holds a manual change: `apply` leaves in place what a person has changed since an unchanged file
+//! was applied. It words the error that names the held fields and the lines to commit.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! The options of `apply`, and those that it gives to the workflows.
+//! The flags of `apply` with their help and defaults, and the options that it gives to the
+//! workflows of `create`, `scale` and `update`.
 
 use std::time::Duration;
 

@@ -1,5 +1,6 @@
 //! Ends a run of `apply`: checks that clients can work, and records the result. After a failure, it
-//! still renews the certificates.
+//! still renews the certificates. It holds how long a problem must last to fail the run, and the
+//! timeout and the length limit for recording the result.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! The permissions of the workflows that `apply` runs.
+//! Lists the RBAC permissions that `apply` needs for its workflows, and for comparing with a file.
 
 use crate::backup::BACKUP_NEEDS;
 use crate::rights::groups::LIST_OBJECTS;

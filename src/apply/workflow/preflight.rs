@@ -1,4 +1,6 @@
 //! The refusals and questions that precede the first write of `apply`.
+//! They cover missing consent flags, lost disks, outdated releases and `--bootstrap`.
+//! It also warns of clients that still use a login which the file deletes.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
 //! Recreates the missing objects of an ensemble, with the settings that it has.
+//! It holds the timeout for recreated servers to join, and words what `apply` reports as lost.
 
 use std::time::Duration;
 

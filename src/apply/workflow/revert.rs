@@ -1,4 +1,5 @@
-//! Restores the earlier settings after an unattended update has failed before any server served.
+//! Reverts to the earlier settings after an unattended update of `apply` has failed before any
+//! server served. It words the error with which a repeated run reports that rollback.
 
 use crate::apply::cluster::applied_record::write_applied_record;
 use crate::apply::flags::ensemble_file::EnsembleFile;

@@ -1,5 +1,7 @@
 //! Applies one file in rounds. Each waits for the lease, compares anew and runs one workflow, so
 //! that a killed or an overlapping run needs no special case.
+//! It limits the rounds and the retries after a conflict, and holds the timeout for a missing
+//! Secret or claim. `steps` makes the writes.
 
 mod steps;
 

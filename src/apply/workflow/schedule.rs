@@ -1,4 +1,5 @@
 //! Creates, changes and removes the backup schedule that an ensemble file declares.
+//! It also chooses the CronJob's image, which `KUBECTL_ZK_IMAGE` can supply.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Compares an ensemble with its file. It only reads.
+//! Compares an ensemble with its file for `apply` and `diff`, and words the changes. It only reads.
 
 use std::cell::RefCell;
 

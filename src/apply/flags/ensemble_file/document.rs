@@ -1,4 +1,5 @@
-//! Validates one document of an ensemble file.
+//! Splits an ensemble file into documents, recognises those of other tools, and validates each.
+//! It finds the field that causes an error, and limits the number of errors that are reported.
 
 use serde_json::Value;
 use serde_json::json;

@@ -1,4 +1,5 @@
-//! A YAML value that keeps its line, and the spelling of its numbers and booleans.
+//! Parses YAML into values that keep their line, and the spelling of their numbers and booleans.
+//! It adds the likely cause to a syntax error.
 
 use std::fmt;
 

@@ -1,4 +1,5 @@
 //! Checks the names and types of fields, and converts the values that YAML reads as another type.
+//! It holds the "did you mean" hints for unknown fields, with a table of other charts' field names.
 //!
 //! A `shape` is the part of the JSON schema that describes one field.
 //!

@@ -1,4 +1,5 @@
-//! The writes of a round: it records what it is about to do, and runs one workflow.
+//! The writes of a round of `apply`: it records what it is about to do, and runs one workflow.
+//! It holds the timeouts for a leader election and for recording a failed creation.
 
 use std::time::Duration;
 
