@@ -1,4 +1,5 @@
-//! Decides which clients a new NetworkPolicy or client Service would no longer admit.
+//! Decides which clients a new NetworkPolicy or client Service would no longer admit, and words
+//! the reason for each.
 
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 

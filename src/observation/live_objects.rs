@@ -1,5 +1,5 @@
-//! Collects the facts that `ensemble::assumptions` tests, and the objects that only look like the
-//! ensemble's.
+//! Collects the facts about StatefulSets, claims, mounts and disruption budgets that
+//! `ensemble::assumptions` tests, and the objects that only look like the ensemble's.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! Extracts facts about a server from Kubernetes objects, without further requests.
+//! Extracts facts about a server from Kubernetes objects, without further requests. This file reads
+//! pods (waiting reason, last crash, owner), claims and nodes; `stateful_set` reads StatefulSets.
 
 pub(crate) mod apply_preview;
 pub(crate) mod container_ports_and_failures;

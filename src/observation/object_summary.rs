@@ -1,6 +1,6 @@
-//! Compact summaries of Kubernetes objects. Each object is summarised during deserialisation,
-//! before the next is read: the full objects of a thousand ensembles would need a hundred times the
-//! memory.
+//! Compact summaries of Kubernetes objects, with the list of ConfigMap keys that they retain.
+//! Each object is summarised during deserialisation, before the next is read: the full objects of a
+//! thousand ensembles would need a hundred times the memory.
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;

@@ -1,4 +1,5 @@
-//! Diagnoses a temporary pod from its status.
+//! Diagnoses a temporary helper pod from its status: whether it is unschedulable, cannot pull its
+//! image, cannot start, was evicted or has ended. It lists the start errors and kill exit codes.
 
 use k8s_openapi::api::core::v1::Pod;
 

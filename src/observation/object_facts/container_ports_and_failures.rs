@@ -1,5 +1,6 @@
-//! Identifies a pod's server container and its ports, and finds failures in the other containers,
-//! such as injected sidecars.
+//! Identifies a pod's server container with its ports, mounts, CPU and memory limits, and finds
+//! failures in the other containers, such as injected sidecars.
+//! It lists the names that third-party charts give to the client port and the TLS port.
 
 use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::ContainerState;

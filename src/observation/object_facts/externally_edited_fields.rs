@@ -1,5 +1,6 @@
 //! Finds and reverts the fields of an object that other managers set (Kubernetes: Server-Side
 //! Apply, "Field management").
+//! It lists the fields that are not drift, such as those that cloud load balancers set.
 
 use std::collections::BTreeSet;
 

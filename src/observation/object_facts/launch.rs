@@ -1,4 +1,5 @@
-//! Reads what a pod or a pod template passes to a managed server.
+//! Reads what a pod or a pod template passes to a managed server: its ConfigMap, JVM flags, heap,
+//! log level and security settings.
 
 use k8s_openapi::api::core::v1::PodSpec;
 use serde_json::json;

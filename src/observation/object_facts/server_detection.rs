@@ -1,5 +1,7 @@
 //! Recognises a ZooKeeper server and its ports from a container's command, environment and probes.
 //! Ports in a pod spec are optional, so a server may declare none.
+//! It lists the known start commands, variables and AdminServer port names. It also reads a managed
+//! server's security settings from its environment.
 
 use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::Probe;

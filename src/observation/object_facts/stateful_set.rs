@@ -1,4 +1,5 @@
 //! Extracts facts from a StatefulSet. Pod creation failures are fetched separately, from events.
+//! It lists the environment variables and mounts that a server's template must have.
 
 use jiff::Timestamp;
 use k8s_openapi::api::apps::v1::StatefulSet;
