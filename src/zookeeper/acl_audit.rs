@@ -1,4 +1,6 @@
 //! Finds what an ACL leaves open to everyone, and whether any client can satisfy it.
+//! It names the problems that `znode acl audit` reports, such as `world-write`, `unsatisfiable`
+//! and, from the users' Secrets, `stale-password` and `deleted-user`.
 
 use crate::ensemble::znode_path::ZnodePath;
 use crate::zookeeper::acl_text;

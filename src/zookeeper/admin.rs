@@ -1,4 +1,5 @@
 //! An AdminServer client. Each command is one GET over a stream that the caller opened.
+//! It limits the size of a response, and can stream a snapshot.
 //!
 //! The server reports errors as HTTP 200 with an `error` field in the JSON, or as HTTP 500 with an
 //! HTML page.

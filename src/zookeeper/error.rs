@@ -1,4 +1,4 @@
-//! Server error codes and session errors.
+//! The table of server error codes, such as `NoAuth`, with their meanings, and session errors.
 
 use std::fmt;
 use std::time::Duration;

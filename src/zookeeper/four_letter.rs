@@ -1,4 +1,5 @@
-//! Sends four-letter words to the client port and parses the responses.
+//! Four-letter words on the client port. `word` lists them, `query` sends one, `response_end` finds
+//! where its response ends, and the other children parse responses, which this file turns to JSON.
 //!
 //! The parsers skip unknown lines and keys, and never panic. A missing line yields `None` rather
 //! than a default, so a truncated response does not look complete.

@@ -1,5 +1,5 @@
-//! A client session over a stream that the caller opened. It sends single or pipelined requests, and
-//! delivers watch events.
+//! A client session over a stream that the caller opened. It sends single or pipelined requests,
+//! and delivers watch events. It limits the reply size and the number of unanswered requests.
 //!
 //! After anything but a well-formed reply the session becomes unusable, so a reply is never matched
 //! to the wrong request. The session never reconnects or retries: the caller decides whether a request

@@ -10,9 +10,9 @@
 //! 6. [`replay`]: applying transactions to a tree.
 //! 7. `file_format`: the snapshot file format.
 //! 8. `statistics` and `child_lists`: measurements of a tree.
-//! 9. `point_in_time`: building an exact snapshot.
+//! 9. `exact_from_fuzzy`: building an exact snapshot.
 //! 10. `strip_sessions`: preparing a snapshot for another ensemble.
-//! 11. `subtree_restore`: restoring a subtree into a serving ensemble.
+//! 11. `subtree_requests`: restoring a subtree into a serving ensemble.
 
 pub(crate) mod acl_repair;
 pub(crate) mod acl_usage;

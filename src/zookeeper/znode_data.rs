@@ -1,4 +1,5 @@
-//! The data of znodes that wait to be written. Only a fixed amount of it is kept in memory.
+//! Holds the data of znodes that `znode cp` has yet to write. Beyond a fixed memory limit, it goes
+//! to a temporary file.
 
 use std::borrow::Cow;
 use std::fs::File;

@@ -1,4 +1,5 @@
-//! `mntr`: all metrics, one per line.
+//! Parses `mntr`: all metrics, one per line. It lists the metrics that a partial response must have
+//! to suffice for a server's status or for `check`.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

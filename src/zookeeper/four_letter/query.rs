@@ -1,4 +1,5 @@
 //! Sends a four-letter word and reads the response, over a stream that the caller opened.
+//! It holds the response size limit, the wait for more of a response, and the errors.
 
 use std::io;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! The operations of a session.
+//! The operations of a session, such as create, delete, `setData`, `setACL`, multi and reconfig.
 //!
 //! All methods fail with [`SessionError`]. A `version` of −1 matches any version.
 

@@ -1,5 +1,6 @@
 //! Finds a tree's largest child lists and its highest sequence counter. Snapshots are in
 //! depth-first order, so only the ancestors of the current znode are kept in memory.
+//! It holds the number of lists that are reported.
 
 use crate::ensemble::max_buffer_errors::encoded_size;
 use crate::zookeeper::snapshot::znode::StoredZnode;

@@ -1,4 +1,5 @@
-//! Measures a tree's [`DataProfile`], znode by znode.
+//! Measures a tree's [`DataProfile`], znode by znode. It holds the estimates of the heap and the
+//! snapshot size that a znode takes, and the list of built-in ACL schemes.
 
 use std::collections::BTreeSet;
 use std::collections::HashMap;

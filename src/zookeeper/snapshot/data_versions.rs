@@ -1,5 +1,6 @@
 //! Plans the writes that raise the data versions of restored znodes to those of the backup. Applications
 //! such as `ClickHouse` compare them with numbers that they store elsewhere.
+//! It holds the limits on these writes, for one restore and for one batch.
 
 use std::collections::BTreeMap;
 

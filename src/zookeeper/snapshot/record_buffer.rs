@@ -1,4 +1,5 @@
 //! Buffers input that arrives in arbitrary chunks until a whole record can be decoded.
+//! It holds the size limit of a record, such as a znode with its data.
 
 use simd_adler32::Adler32;
 

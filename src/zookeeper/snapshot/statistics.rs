@@ -1,4 +1,5 @@
-//! Collects the statistics of a tree, znode by znode.
+//! Collects the statistics of a tree for a backup's summary, znode by znode. It holds the number
+//! of largest znodes that are reported.
 
 use std::collections::BTreeMap;
 

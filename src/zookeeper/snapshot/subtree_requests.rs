@@ -1,4 +1,5 @@
 //! Selects a subtree of a snapshot, and plans the requests that restore it into a serving ensemble.
+//! It names the temporary child znode that advances a sequence counter.
 
 use std::collections::HashMap;
 use std::collections::HashSet;

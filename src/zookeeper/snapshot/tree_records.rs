@@ -1,5 +1,6 @@
 //! The records of a serialized tree, in the order in which servers write them to files and to
 //! learners (`SerializeUtils.serializeSnapshot`).
+//! It limits the number of sessions and of distinct ACLs.
 
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Encoder;

@@ -1,5 +1,5 @@
-//! Finds the znodes that a range of transactions has deleted or changed, and their states before and
-//! after it.
+//! Finds the znodes that a range of transactions has deleted or changed, and their states before
+//! and after it, so that `restore` can undo the range.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
