@@ -1,4 +1,5 @@
-//! The flags that choose the session of a `znode` command, and the znodes that it reads.
+//! The flags that choose the session of a `znode` command (such as `--login` and `--superuser`),
+//! the filters of `znode find`, and whether `--source` reads a snapshot or walks the tree.
 
 pub(crate) mod exclusion;
 

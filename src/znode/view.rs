@@ -1,4 +1,5 @@
-//! The output of the subcommands of `znode`.
+//! The output of the subcommands of `znode`, in one child for each kind of result.
+//! `list` has `ls`, `tree` and `find`, `detail` has `get` and `stat`, and `event` has `watch`.
 
 pub(crate) mod acls;
 pub(crate) mod detail;

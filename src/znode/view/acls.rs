@@ -1,4 +1,4 @@
-//! The output of `znode acl get` and `znode acl audit`.
+//! The output of `znode acl get` and `znode acl audit`: their table columns and JSON fields.
 
 use schemars::JsonSchema;
 use serde::Serialize;

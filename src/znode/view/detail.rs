@@ -1,4 +1,4 @@
-//! The output of `znode get` and `znode stat`.
+//! The output of `znode get` and `znode stat`: the labelled rows and JSON fields of one znode.
 
 use schemars::JsonSchema;
 use serde::Serialize;

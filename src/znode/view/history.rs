@@ -1,4 +1,4 @@
-//! The output of `znode history`.
+//! The output of `znode history`: its table columns and JSON fields.
 
 use schemars::JsonSchema;
 use serde::Serialize;

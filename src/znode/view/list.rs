@@ -1,4 +1,4 @@
-//! The output of `znode ls`, `tree` and `find`.
+//! The output of `znode ls`, `znode tree` and `znode find`: their table columns and JSON fields.
 
 use schemars::JsonSchema;
 use serde::Serialize;

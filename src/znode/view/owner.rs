@@ -1,4 +1,4 @@
-//! The client behind a session.
+//! Describes the client behind a session, such as the owner of an ephemeral znode, for output.
 
 use std::collections::BTreeMap;
 

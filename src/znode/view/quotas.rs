@@ -1,4 +1,4 @@
-//! The output of `znode quota get`.
+//! The output of `znode quota get`: the columns and JSON fields for usage and limits.
 
 use schemars::JsonSchema;
 use serde::Serialize;

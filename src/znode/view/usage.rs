@@ -1,4 +1,4 @@
-//! The output of `znode du`.
+//! The output of `znode du`. The table and the summary come from `view::subtree_usage`.
 
 use schemars::JsonSchema;
 use serde::Serialize;

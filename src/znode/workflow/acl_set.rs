@@ -1,4 +1,5 @@
 //! `znode acl set`: replaces an ACL, or those of a subtree until a pass finds nothing to change.
+//! It holds the limit on passes, the confirmation question and the warning of a lock-out.
 
 use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;

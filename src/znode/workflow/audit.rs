@@ -1,4 +1,5 @@
-//! Judges the ACLs of a subtree, and compares them with the users' Secrets.
+//! `znode acl audit`: judges the ACLs of a subtree, compares them with the users' Secrets, and
+//! warns of `skipACL`. `zookeeper::acl_audit` has the rules.
 
 use crate::cluster::server::admin_report::access_settings;
 use crate::ensemble::znode_path::ZnodePath;

@@ -1,4 +1,5 @@
 //! `znode cp`: reads the whole source, compares it with the destination, and writes what differs.
+//! It holds the command's warnings, its list of changes and its confirmation questions.
 
 use std::collections::HashSet;
 use std::path::Path;

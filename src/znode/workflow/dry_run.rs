@@ -1,4 +1,5 @@
-//! Predicts whether a server would allow a write. ZooKeeper has no dry run, so this only reads.
+//! Predicts for `--dry-run` whether a server would allow a write, and fails or warns if not.
+//! ZooKeeper has no dry run, so this only reads.
 
 use futures::FutureExt as _;
 

@@ -1,4 +1,5 @@
-//! The checks that precede a write: the path, the size of the data and the ACL.
+//! The checks that precede a write. They refuse reserved paths, data over `jute.maxbuffer`,
+//! unusable ACLs, and writes that would overrun a hard quota or fill the heap.
 
 use secrecy::ExposeSecret as _;
 

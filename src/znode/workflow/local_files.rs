@@ -1,4 +1,4 @@
-//! Reads and writes the local files of `znode` commands.
+//! Reads and writes the local files of `znode` commands such as `znode cp`, with a file size limit.
 
 use std::collections::HashSet;
 use std::fmt::Display;

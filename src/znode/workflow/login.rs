@@ -1,4 +1,5 @@
-//! Collects the credentials that the session flags ask for, and opens a session with them.
+//! Collects the credentials for `--login` and `--superuser`, and opens a session with them, by
+//! digest or SASL. It holds the connect timeout and the request timeout of `znode` commands.
 
 use std::time::Duration;
 

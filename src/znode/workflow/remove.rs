@@ -1,4 +1,5 @@
 //! `znode rm`: lists a subtree, asks, and deletes it from the leaves up.
+//! It holds the question and the warnings, and the limits on a batch and on repeated passes.
 
 use std::collections::HashMap;
 use std::io;

@@ -1,4 +1,4 @@
-//! Drops the sequence counters that a copy cannot keep, and warns of them.
+//! Drops the sequence counters that `znode cp` cannot keep, and warns of them.
 
 use std::collections::HashMap;
 use std::collections::HashSet;

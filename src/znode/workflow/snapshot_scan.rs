@@ -1,4 +1,5 @@
-//! Reads a subtree from a snapshot of the leader, which is much faster than a walk of a very large tree.
+//! Reads a subtree from a snapshot of the leader, which is much faster than a walk of a very large
+//! tree. It holds the timeout, and the size threshold at which `znode find` and `znode du` do so.
 
 use std::collections::HashSet;
 use std::time::Duration;

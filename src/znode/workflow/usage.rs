@@ -1,4 +1,4 @@
-//! Measures a subtree, by a walk or from a snapshot.
+//! Measures a subtree for `znode du`, by a walk or from a snapshot.
 
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;

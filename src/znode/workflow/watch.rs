@@ -1,4 +1,5 @@
 //! `znode watch`: follows the events of a persistent watch, and marks the gaps between sessions.
+//! It holds the timeout and the interval for reconnecting.
 
 use std::time::Duration;
 

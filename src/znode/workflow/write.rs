@@ -1,4 +1,4 @@
-//! Creates one znode, or replaces its data.
+//! Creates one znode or replaces its data, for `znode create`, `znode set` and `znode edit`.
 
 use futures::FutureExt as _;
 

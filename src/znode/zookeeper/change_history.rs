@@ -1,5 +1,5 @@
-//! Collects the logged changes in a subtree, and folds recursive deletions. It keeps neither data
-//! nor ACLs.
+//! Collects the logged changes in a subtree for `znode history`, and folds recursive deletions,
+//! up to a limit on the pauses within them. It keeps neither data nor ACLs.
 //!
 //! ZooKeeper has no recursive deletion. A client deletes the descendants in any order, and the
 //! root last, so folding works backwards from the root.

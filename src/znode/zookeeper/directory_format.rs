@@ -1,4 +1,5 @@
-//! Maps a subtree to files and back without loss. docs/znodes.md describes the format.
+//! Maps a subtree to files and back without loss, for `znode cp`, and names the data and metadata
+//! files. docs/znodes.md describes the format.
 //!
 //! The paths of the znodes and of the files are relative to their roots, which have the empty path.
 

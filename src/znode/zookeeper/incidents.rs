@@ -1,4 +1,5 @@
 //! Groups the logged deletions, overwrites and ACL changes into incidents, which a user may want to undo.
+//! It holds the time limits by which `znode history` tells one incident from the next.
 //!
 //! Changes that follow each other closely form one incident, whichever sessions made them. The recurring
 //! work of a session, such as a heartbeat or the consumption of a queue, stays apart.

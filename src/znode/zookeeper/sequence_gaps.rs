@@ -1,4 +1,5 @@
-//! Decides which sequence counters a copy must record, and which gaps take too long to fill.
+//! Decides which sequence counters `znode cp` must record, and which gaps take too long to fill.
+//! It holds the limit on the total gap.
 
 use std::collections::HashMap;
 
