@@ -1,4 +1,4 @@
-//! The output of these tools.
+//! The output of `connection-string` (in `connection`), `exec -o json`, `monitoring` and `top`.
 
 pub(crate) mod connection;
 pub(crate) mod exec_json;

@@ -1,4 +1,5 @@
-//! The output of `connection-string`: the addresses that clients connect to.
+//! The default output of `connection-string`: the table and JSON of the addresses for clients.
+//! `software` chooses the format for a client application, and `objects` builds Kubernetes objects.
 
 pub(crate) mod client_security;
 pub(crate) mod config_files;

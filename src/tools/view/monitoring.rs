@@ -1,4 +1,6 @@
 //! The configuration that `monitoring` prints for Prometheus and Grafana.
+//! `alerts` has the alerts, `rules` their file, `scrape` the scrape settings, `dashboard` the
+//! panels, and `objects` the Kubernetes objects around them.
 
 pub(crate) mod alerts;
 pub(crate) mod dashboard;

@@ -1,4 +1,5 @@
-//! The output of `top`.
+//! Builds the document that `top` prints, with its warnings and its default sort order.
+//! `items` defines the rows and cells.
 
 pub(crate) mod items;
 

@@ -1,4 +1,5 @@
-//! Renders connection strings for Java properties files, such as Kafka's, and for flat YAML and XML.
+//! Renders connection strings as Java properties, flat YAML, XML and JAAS files: the settings of
+//! Kafka, Pulsar, Druid, Flink, `NiFi`, `BookKeeper`, `HBase` and `ClickHouse`.
 
 use serde_json::json;
 

@@ -1,4 +1,5 @@
-//! Renders connection strings as shell variables.
+//! Renders connection strings as shell variables: Solr's `solr.in.sh`, the JVM flags for
+//! `zkCli.sh`, and the environment variables of other clients.
 
 use crate::ensemble::ConnectString;
 use crate::text::shell;

@@ -1,4 +1,5 @@
-//! The configuration formats of client software, with their limits and usage notes.
+//! Lists the client software that `connection-string` has a format for, with the session timeout,
+//! limits and usage notes of each. The sibling modules write the settings.
 
 use crate::ensemble::ConnectString;
 use crate::text::shell::quote_posix;

@@ -1,4 +1,4 @@
-//! The Grafana dashboard.
+//! Builds the Grafana dashboard of `monitoring`: its variables, panels and their queries.
 
 use serde_json::Value;
 use serde_json::json;

@@ -1,4 +1,5 @@
-//! The Kubernetes objects for prometheus-operator and for Grafana's sidecar.
+//! Builds and labels the objects of `monitoring`: the PodMonitor and PrometheusRule for
+//! prometheus-operator, and the dashboard's ConfigMap for Grafana's sidecar.
 
 use serde_json::Value;
 use serde_json::json;

@@ -1,4 +1,5 @@
-//! The scrape configuration, as the spec of a `PodMonitor` and for a plain Prometheus. Both give the same labels.
+//! The scrape configuration of `monitoring`, with the scrape interval and the dropped metrics, as
+//! the spec of a PodMonitor and for a plain Prometheus. Both give the same labels.
 
 use serde_json::Value;
 use serde_json::json;

@@ -1,4 +1,5 @@
-//! The load of servers, clients and top-level znodes, from two samples of each server.
+//! Defines the columns of `top` and computes its rows: the load of servers (such as latency and
+//! fsync time), clients and top-level znodes, from two samples of each server.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
