@@ -1,4 +1,5 @@
-//! Parses the output formats of `-o`, using kubectl's names.
+//! Lists and parses the output formats of `-o`, using kubectl's names, and limits the size of a
+//! template file. `render` prints a view in them.
 //!
 //! Go templates are not supported, since they require Go.
 

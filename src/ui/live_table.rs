@@ -1,4 +1,5 @@
-//! A full-screen table with a sparkline for each row. This is the only user of `ratatui`.
+//! Draws the full-screen table of `top`, with a sparkline for each row, and reads key presses.
+//! This is the only user of `ratatui`.
 
 use std::io;
 use std::io::IsTerminal as _;

@@ -1,4 +1,5 @@
-//! [`Ui`] writes data, messages and prompts to the appropriate streams.
+//! [`Ui`] writes data, warnings, hints, errors and prompts to the appropriate streams. It asks for
+//! confirmation (y/N), and applies `--quiet`.
 
 pub(crate) mod color;
 pub(crate) mod escape;

@@ -1,4 +1,4 @@
-//! Formats durations and byte sizes as kubectl does.
+//! Formats durations, such as the AGE column, and byte sizes as kubectl does.
 
 use jiff::SignedDuration;
 

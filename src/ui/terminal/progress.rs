@@ -1,5 +1,6 @@
 //! Progress display: a block redrawn in place on a terminal. A pipe gets only failures and the
 //! waits that last, or every change with `-v 1`.
+//! It holds the spinner, the delay before progress appears, and the update intervals.
 
 use std::time::Duration;
 use std::time::Instant;
