@@ -1,4 +1,4 @@
-//! Shell quoting for suggested commands.
+//! Quotes the words of suggested commands for a POSIX shell, or for cmd and PowerShell on Windows.
 
 use std::sync::OnceLock;
 
