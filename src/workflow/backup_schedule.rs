@@ -1,4 +1,5 @@
-//! Keeps an existing backup schedule working when its ensemble changes.
+//! Keeps an existing backup schedule working when its ensemble changes, by extending the Role of
+//! its Jobs to the Secrets that they must read.
 
 use crate::cluster::Fault;
 use crate::cluster::change::backup_schedule::grant_schedule_secrets;

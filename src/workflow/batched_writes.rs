@@ -1,4 +1,5 @@
-//! Writes the znodes of a restored or copied subtree in batches that fit the servers' request limit.
+//! Writes the znodes of a restored or copied subtree in batches that fit the servers' request
+//! limit. It has the batch size.
 
 use crate::cluster::server::access::ServerSession;
 use crate::error::Error;

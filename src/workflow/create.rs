@@ -1,4 +1,5 @@
 //! Creates an ensemble, or completes a partial one, until its servers report a quorum.
+//! It limits the attempts in a race. `reserve_name` checks the name, and `apply` writes objects.
 
 use std::cell::Cell;
 use std::time::Duration;

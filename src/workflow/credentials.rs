@@ -1,4 +1,6 @@
-//! Keeps the certificates and Secrets of an ensemble valid during any change.
+//! Groups the modules that keep an ensemble's certificates and Secrets valid during any change.
+//! `certificate_issuer` generates keys, `certificate_rotation` renews them, and `required_secrets`
+//! creates Secrets. `acl_rewrite` and `user_paths` work on ACLs.
 
 pub(crate) mod acl_rewrite;
 pub(crate) mod certificate_checks;

@@ -1,4 +1,5 @@
-//! The permissions of the workflows that change a running ensemble. A verb needs the union of those that it runs.
+//! Lists the RBAC permissions (rights) of the workflows that change a running ensemble: `scale`,
+//! `update`, `user` and `tls`. A verb needs the union of those that it runs.
 //! One that could stop halfway first checks that the user has them.
 
 use crate::cluster::observe::access_review;

@@ -1,4 +1,5 @@
-//! Changes the number of voters and observers by dynamic reconfiguration.
+//! Runs `scale`, which changes the number of voters and observers by dynamic reconfiguration.
+//! It checks `--current-replicas`, asks for confirmation, and prints the hint on retained disks.
 
 mod connections;
 

@@ -1,4 +1,5 @@
-//! Starts a pod for the length of one step, waits for it, and removes it.
+//! Starts a helper pod for the length of one step, waits for it, and removes it.
+//! It has the timeout of that cleanup.
 
 use std::cell::Cell;
 use std::cell::RefCell;

@@ -1,5 +1,6 @@
 //! Moves an ensemble to a new desired state, in one pass over its servers or, for a change of the
 //! TLS mode, in up to three. The last pass replaces the disks, if that is asked for.
+//! This is the entry of `update`: `preflight` has its checks, and `phases` runs the passes.
 
 mod completion_record;
 mod differences;

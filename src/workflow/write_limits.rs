@@ -2,6 +2,8 @@
 //!
 //! A server compares each request of a batch with the usage before the batch, so it does not stop a
 //! batch that overruns a quota.
+//!
+//! This file has the thresholds for a full heap and for writes that are too small to compare.
 
 use crate::cluster::observe::load_sampler::LoadSampler;
 use crate::cluster::observe::minimal_pod_observation;

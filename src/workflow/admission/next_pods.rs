@@ -1,4 +1,5 @@
 //! Checks what the kubelet and the scheduler would say of the pods that replace serving ones.
+//! It refuses a contradictory security context, and finds a pod that fits no node.
 
 use k8s_openapi::api::core::v1::Node;
 use k8s_openapi::api::core::v1::PersistentVolume;

@@ -1,5 +1,6 @@
-//! Tries a server's next pod against admission and the checks of `next_pods`, before its present pod
-//! is stopped. A StatefulSet is accepted even if its pods never will be.
+//! Tries a server's next pod against admission and the checks of `next_pods`, before its present
+//! pod is stopped. A StatefulSet is accepted even if its pods never will be.
+//! It also objects to a heap beyond the memory limit, and to a ResourceQuota without room.
 
 use std::collections::BTreeMap;
 

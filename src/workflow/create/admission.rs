@@ -1,5 +1,5 @@
-//! `--dry-run=server`: detects cases in which Kubernetes would accept the objects but never run
-//! their pods.
+//! `create --dry-run=server`: detects cases in which Kubernetes would accept the objects but never
+//! run their pods, because of admission, the StorageClass, the nodes or a ResourceQuota.
 
 use crate::cluster::Fault;
 use crate::cluster::change::admission_dry_run;

@@ -1,4 +1,4 @@
-//! Applies an ensemble's objects after its name is reserved.
+//! Applies an ensemble's objects after its name is reserved, and prints how many `create` made.
 
 use k8s_openapi::api::core::v1::Secret;
 

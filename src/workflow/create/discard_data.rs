@@ -1,4 +1,5 @@
-//! `--discard-data`: deletes the retained data of a deleted ensemble.
+//! `create --discard-data`: deletes the retained data of a deleted ensemble.
+//! It asks for confirmation, and has the timeout for deleting the disks.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! The permissions that creating an ensemble requires.
+//! Lists the RBAC permissions (rights) that `create` requires.
 
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;

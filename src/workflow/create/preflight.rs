@@ -1,4 +1,5 @@
 //! `check --pre`: finds obstacles to `create` without creating anything.
+//! It checks permissions, the name, admission, the StorageClass, the nodes and network policies.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
 //! Keeps `create` from founding an empty ensemble unnoticed beside the volumes of an earlier one.
+//! It has the warning about Released volumes, and the question whether to create an empty ensemble.
 
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::persistent_volumes::server_volumes;

@@ -1,4 +1,5 @@
 //! The start of `create`: reads the existing objects, consults the planner, and reserves the name.
+//! It also validates a custom pod template, and refuses a TLS mode that retained disks do not have.
 
 use std::cell::RefCell;
 

@@ -1,4 +1,5 @@
 //! Reads or edits every ACL of a subtree, as the superuser.
+//! It has the timeout of a request, and the limits on attempts and passes.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
 //! Runs the certificate planner against an ensemble's Secrets, or against a copy for a dry run.
+//! It serves `tls rotate`, limits the steps of a rotation, and waits for the servers to reload.
 
 use std::cell::RefCell;
 use std::time::Duration;

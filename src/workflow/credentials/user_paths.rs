@@ -1,4 +1,5 @@
-//! Tells from ACLs which znodes `user create --path` has given to a user.
+//! Tells from ACLs which znodes `user create --path` has given to a user, within a search limit.
+//! It also names and creates the placeholder znode that keeps such a path from being deleted.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
 //! Lists the clients of the servers that a transition makes stricter.
+//! It has the timeout for that list, and tells whether clients would still trust a new certificate.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

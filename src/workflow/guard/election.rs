@@ -1,4 +1,5 @@
 //! Warns of a long election, and names the clients whose sessions it outlasts.
+//! It has the threshold below which a snapshot is negligible, and the limit on the named clients.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

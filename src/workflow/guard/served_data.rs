@@ -1,5 +1,6 @@
 //! Examines the data of a serving ensemble in a copy of its leader's memory. Clients cannot tell a
 //! TTL znode from a persistent one, and the copy also has what ACLs hide or no snapshot has yet.
+//! It has the timeouts of the copy and of an election, and limits the TTL znodes that are named.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,4 +1,5 @@
 //! Turns the guard's review into warnings, questions and refusals, with the hints that suit a verb.
+//! It decides what `--force` accepts, and words the refusals for TTL znodes and cut-off clients.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;

@@ -1,4 +1,5 @@
-//! Refuses to remove servers whose clients the remaining ones would not admit.
+//! Refuses a `scale` that removes servers whose clients would exceed the connection limits of the
+//! remaining ones.
 
 use std::net::IpAddr;
 

@@ -1,4 +1,5 @@
-//! Computes what an update must change.
+//! Computes what an update must change: the intent, the objects and the disks that must grow.
+//! It has the hint for a StorageClass that does not allow volume expansion.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,6 @@
 //! The part of an update that `--replace-disks` adds: finds the old disks, checks that they can be
 //! given up, asks for confirmation, and records the move.
+//! It lists the rights of a move, and refuses to shrink a disk unasked or below its data's size.
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 

@@ -1,4 +1,5 @@
 //! Proves that the servers can get their new disks, before any gives up its old one.
+//! For `--replace-disks`, it creates a trial claim and a pod that writes to it.
 
 use std::cell::RefCell;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Says what the user must still do after an update.
+//! Says what the user must still do after an update: it warns of servers that are still down, and
+//! has the hints for moving clients to TLS or SASL.
 
 use crate::engine::Context;
 use crate::engine::driver::DriveResult;

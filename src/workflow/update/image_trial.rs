@@ -1,4 +1,5 @@
 //! Pulls and starts a new image in a temporary pod, before any server stops for it.
+//! It has the timeout of the image pull.
 
 use std::time::Duration;
 

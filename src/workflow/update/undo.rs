@@ -1,4 +1,5 @@
-//! Computes the settings to which a rollback returns, and treats every way of going back alike.
+//! Computes the settings to which a rollback such as `update --undo` returns, and treats every way
+//! of going back alike. It keeps the settings that TTL znodes need, and the present disks.
 
 use crate::cluster::change::update;
 use crate::cluster::change::update::largest_disk;

@@ -1,4 +1,5 @@
 //! The part of a plain `update` that gives an earlier ensemble the protections of a new one.
+//! It closes the ACLs, and suggests a NetworkPolicy for the connected clients.
 
 use std::collections::BTreeSet;
 
