@@ -1,5 +1,6 @@
 //! Logic shared by the verbs: finding the target ensemble, acquiring the change lease, driving a
 //! plan, and waiting for a quorum.
+//! This file has only a verb's `Context`, which confirms a change and fits `--timeout` to the heap.
 
 pub(crate) mod assumptions;
 pub(crate) mod client_session;

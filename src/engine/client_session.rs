@@ -1,4 +1,5 @@
 //! Opens ZooKeeper client sessions with an ensemble's servers.
+//! It picks the server, refuses to write to a standalone one, and announces a huge child list.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Applies cluster-specific defaults to a new ensemble.
+//! Applies cluster-specific defaults to a new ensemble: network policy, CPU request and user id.
+//! An existing ensemble of the same name supplies the settings that are omitted.
 
 use crate::cluster::Fault;
 use crate::cluster::observe::minimal_pod_observation;

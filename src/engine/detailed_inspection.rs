@@ -1,5 +1,6 @@
 //! Collects diagnostics beyond a normal observation, such as the znodes near the root and the
 //! AdminServer reports. The znode scan is bounded and records what it skipped.
+//! It has the scan's limits of depth, count and time, and the intervals that sample latency.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

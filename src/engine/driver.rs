@@ -1,5 +1,6 @@
 //! The driver: previews and runs the planners that change a running ensemble, and prints the reason
 //! for each wait. `control_loop` is the part that a restore shares.
+//! This file has the grace period for a transient refusal, and the message of a timeout.
 
 mod client_trial;
 pub(crate) mod control_loop;

@@ -1,4 +1,5 @@
 //! Finds the ensemble that a verb targets, with the same errors for all verbs.
+//! Its "not found" error suggests a similar name, or lists the existing ensembles.
 
 use crate::cluster::observe::access_review::missing_list_permissions;
 use crate::cluster::observe::check_list_access;

@@ -1,5 +1,6 @@
 //! Performs one step of a plan, such as deleting a pod with its grace period. An unknown outcome is
 //! reported to the driver, which observes again.
+//! Other steps evict a pod, grow or delete a disk, and build the member list for a reconfig.
 
 pub(crate) mod reconfig_and_write_barrier;
 

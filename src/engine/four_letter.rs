@@ -1,4 +1,5 @@
 //! Sends four-letter words to one server, with its AdminServer as a fallback.
+//! It has the hint for a word that is not on the whitelist, and a starting server's probe timeout.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
 //! Lets a command that is refused, or that waits in vain, say what `status` would say.
+//! It has the interval and the timeout of that diagnosis, and refuses if the servers are stopped.
 
 use std::time::Duration;
 

@@ -1,5 +1,7 @@
 //! Acquires the change lease, which decides which command may change an ensemble. A change is
 //! announced before its first step, and fences the objects that it relies on.
+//! It also renews, releases and abandons the lease, and has the timeouts and the renewal interval.
+//! It words the refusals for a conflicting change and for a preempted command.
 
 use std::cell::Cell;
 use std::cell::RefCell;

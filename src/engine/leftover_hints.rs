@@ -1,4 +1,5 @@
-//! The way back for an ensemble that has lost its intent and its servers, from what is left of it.
+//! Gives the hints that recover an ensemble which has lost its intent and its servers, from what is
+//! left of it, such as retained disks and volumes.
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::Secret;

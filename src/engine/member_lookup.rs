@@ -1,4 +1,5 @@
-//! Finds the ensemble that a pod or a StatefulSet belongs to.
+//! Finds the ensemble that a pod or a StatefulSet belongs to, for a name such as `pod/NAME`.
+//! It also suggests the command that was meant if an object's name is given for an ensemble's.
 
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::observe_all;

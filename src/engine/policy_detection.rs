@@ -1,4 +1,5 @@
 //! Chooses the mode of an ensemble's NetworkPolicy from the policies of its namespace.
+//! It has the default for a new ensemble, and the warnings about other policies and about Cilium.
 
 use crate::cluster::change::admission_dry_run::admit_policy;
 use crate::cluster::fault::Fault;

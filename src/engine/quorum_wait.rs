@@ -1,4 +1,5 @@
-//! Waits for a new ensemble's quorum and seals it. Fails early if a server cannot start.
+//! Waits for a new ensemble's quorum and seals it. Fails early if a server cannot start, with an
+//! error from `startup_failure`. It prints the progress of the bootstrap, and marks the disks.
 
 use std::cell::Cell;
 use std::cell::RefCell;

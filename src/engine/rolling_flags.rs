@@ -1,4 +1,5 @@
-//! Flags and warnings shared by the verbs that restart servers.
+//! Defines the flags that the verbs which restart servers share: `--dry-run`, `-o` and `--timeout`
+//! with its default. It warns of an outage with too few voters, and of drift that a restart keeps.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
 //! Reads server logs and extracts recent warnings and errors.
+//! It has the limits and timeouts of a read, and the list of startup warnings that are ignored.
 
 mod level;
 

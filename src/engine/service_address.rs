@@ -1,4 +1,5 @@
-//! Addresses of Services inside the cluster.
+//! Builds the addresses of Services inside the cluster, and the last line of `create`, which says
+//! where clients connect.
 
 use crate::engine::Context;
 use crate::ensemble::Address;

@@ -1,4 +1,5 @@
 //! Explains why an ensemble fails to start, with recovery hints.
+//! It fails a wait for a stuck server, and limits the log lines that are shown after a crash.
 
 use std::cell::RefCell;
 

@@ -1,4 +1,5 @@
 //! Finds the open znodes below the paths of an ensemble's users. Only the superuser can see them.
+//! It has the search's limits on time and on the number of children.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

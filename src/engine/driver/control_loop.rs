@@ -1,5 +1,6 @@
 //! The loop that runs a reconciler: observe, decide, print the step, perform it, and repeat until
 //! the goal is reached, the deadline passes or a signal arrives.
+//! It has the delay before a step is retried.
 
 use std::fmt::Display;
 use std::time::Duration;

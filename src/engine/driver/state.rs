@@ -1,4 +1,5 @@
-//! The driver's state between iterations, and its progress display.
+//! Keeps the driver's state between iterations, and shows its progress: the number of each step
+//! and the reason for a wait.
 
 use std::cell::RefCell;
 
