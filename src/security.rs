@@ -1,4 +1,5 @@
-//! Users, client certificates and the superuser's password.
+//! Manages users, client certificates and the superuser's password, for the verbs `user` and `tls`.
+//! `plan` decides the steps, `workflow` performs them, and `view` has the output.
 //!
 //! The core's `workflow::credentials` keeps the servers' own certificates and Secrets valid.
 

@@ -1,3 +1,3 @@
-//! The planners of this feature.
+//! Groups the planners of this feature. `user` plans the changes to a user.
 
 pub(crate) mod user;

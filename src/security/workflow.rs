@@ -1,4 +1,5 @@
-//! The procedures that change users and the superuser's password, and issue client certificates.
+//! Groups the procedures of this feature: `user` changes users, `superuser_rotation` changes the
+//! superuser's password, and `client_files` issues client certificates.
 
 pub(crate) mod client_files;
 pub(crate) mod superuser_rotation;

@@ -1,4 +1,5 @@
-//! The output of `tls status`.
+//! Defines the output of `tls status`: the table's columns, such as a certificate's issuer and
+//! expiry, and the JSON fields.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

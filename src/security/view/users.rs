@@ -1,4 +1,4 @@
-//! The output of `user list`.
+//! Defines the output of `user list`: the table's columns and the JSON fields.
 
 use schemars::JsonSchema;
 use serde::Serialize;

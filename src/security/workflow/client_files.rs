@@ -1,4 +1,5 @@
-//! Issues the files that a client needs, and stores them in its Secret.
+//! Issues the files that a TLS client needs, such as its client certificate and key, and stores
+//! them in its Secret.
 
 use k8s_openapi::api::core::v1::Secret;
 

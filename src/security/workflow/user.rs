@@ -1,4 +1,5 @@
-//! Creates a user, changes its password or deletes it, under the change lease.
+//! Runs `user create`, `user passwd` and `user delete` under the change lease, and prints the
+//! result. It has the timeout of the walks over the ACLs. `preflight` has the questions.
 
 pub(crate) mod account;
 mod acls;

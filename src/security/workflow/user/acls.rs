@@ -1,4 +1,5 @@
-//! Performs the steps that change a user's entries in ACLs.
+//! Performs the steps that change a user's entries in ACLs: granting a `--path`, following a new
+//! password, and revoking access, with a pause between the passes.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Describes the clients that are logged in as a user.
+//! Describes the clients that are logged in as a user with SASL, and limits how many are named.
 
 use std::collections::BTreeMap;
 

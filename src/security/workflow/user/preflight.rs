@@ -1,4 +1,6 @@
 //! Finds out whom a change to a user would lock out or let back in, and asks before it begins.
+//! It has the warnings and questions of `user create --path`, `user passwd` and `user delete`,
+//! and the time for which `--drop-old` watches for the old password.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

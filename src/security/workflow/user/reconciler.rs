@@ -1,4 +1,5 @@
-//! Runs the planner of `user` on the shared loop.
+//! Runs the planner of `user` on the shared loop, and writes or deletes the user's Secret.
+//! It limits the retries after conflicts with other writers.
 
 use std::time::Duration;
 
