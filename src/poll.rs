@@ -1,4 +1,5 @@
 //! The polling loop: repeats a step until it completes, the deadline passes or a signal arrives.
+//! It has the polling intervals, which back off while nothing changes.
 //!
 //! The step defines the condition to wait for. No progress is stored between rounds, so rerunning a
 //! command resumes where it stopped.

@@ -1,4 +1,4 @@
-//! Cancellation of a wait by its deadline or by a signal.
+//! Cancels a wait at its deadline or on a signal: Ctrl-C (SIGINT) or SIGTERM.
 
 use std::time::Duration;
 
