@@ -1,4 +1,5 @@
 //! Connects to the API server as kubectl does: flags, kubeconfig, credentials and proxies.
+//! `client` builds the client, `config_precedence` resolves settings, and `request_retry` sends.
 
 pub(crate) mod client;
 pub(crate) mod config_precedence;

@@ -1,5 +1,6 @@
 //! A client for S3 and compatible servers. Objects are transferred in parts, so memory use is
 //! constant. Each part has a deadline and is retried.
+//! Holds the part size, the retry limit and the messages of S3 errors.
 
 mod aws_config;
 mod credential_provider;

@@ -1,4 +1,5 @@
-//! Creates, updates and deletes an ensemble's objects.
+//! Groups the writes to an ensemble. `apply` creates its objects, `update` changes them, `delete`
+//! removes them, `compare` finds drift, and `reconfigure` changes the member list.
 
 pub(crate) mod admission_dry_run;
 pub(crate) mod apply;

@@ -1,4 +1,5 @@
-//! Errors in communicating with the API server, with kubectl's messages and with hints.
+//! Defines the errors in communicating with the API server, with kubectl's messages and with hints,
+//! and decides which are transient. `forbidden` has RBAC hints, and `connection_hints` TLS hints.
 //!
 //! Faults contain no secrets: their texts come from the server's `Status`, the operating system or
 //! this module.

@@ -1,5 +1,6 @@
 //! Observes ensembles: joins Kubernetes objects and server responses, per server, into
 //! [`Observed`].
+//! `lists` fetches objects, `probe_all` probes servers, and `poller` repeats both in a wait.
 
 pub(crate) mod access_review;
 pub(crate) mod adoption;

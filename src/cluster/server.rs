@@ -1,4 +1,5 @@
-//! Connections and queries to individual ZooKeeper servers.
+//! Groups the connections and queries to individual ZooKeeper servers. `access` connects, `probe`
+//! asks for a server's state, `admin_report` queries the AdminServer, and `shell` runs scripts.
 
 pub(crate) mod access;
 pub(crate) mod admin_report;

@@ -1,4 +1,4 @@
-//! Builds the Kubernetes client that all of `cluster` uses.
+//! Builds the Kubernetes client that all of `cluster` uses, with a connect timeout and user agent.
 //!
 //! kube's layers are assembled here because `Client::try_from` leaves Nagle's algorithm on (47 ms
 //! for a LIST instead of 4.5 ms), retries for minutes, and sends no `User-Agent`.

@@ -1,4 +1,5 @@
-//! A snapshot of the process environment.
+//! A snapshot of the process environment. It also gives the default kubeconfig path, the service
+//! account's directory, and the local user and host name.
 //!
 //! The rest of `cluster` reads its environment from here, so that tests need not change the real
 //! one.

@@ -1,4 +1,4 @@
-//! Runs credential plugins (`users[].user.exec` in a kubeconfig) with the
+//! Runs credential plugins (`users[].user.exec` in a kubeconfig) within their timeouts, using the
 //! `client.authentication.k8s.io` protocol (KEP-541).
 //!
 //! kube would run the plugin three times per client, and pass it standard input even if that is a

@@ -1,4 +1,5 @@
-//! kubectl's connection flags as plain values, filled in by `cli`.
+//! Holds kubectl's connection flags as plain values, filled in by `cli`, and selects those that
+//! suggested commands repeat.
 
 use std::fmt;
 use std::path::PathBuf;

@@ -1,4 +1,5 @@
-//! Reads the local files that configure a connection: kubeconfigs, certificates, keys, tokens and AWS profiles.
+//! Reads the local files that configure a connection, up to a size limit: kubeconfigs,
+//! certificates, keys, tokens and AWS profiles.
 
 use std::fs::File;
 use std::io;

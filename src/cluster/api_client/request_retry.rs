@@ -1,4 +1,5 @@
-//! Sends API requests with a deadline and bounded retries, and collects their warnings.
+//! Sends API requests with a deadline and bounded retries, and collects their warnings. Holds the
+//! default of `--request-timeout`, the retry limits and the backoff.
 //!
 //! Every request of the [`kube::Client`] passes through [`Sender::send`].
 

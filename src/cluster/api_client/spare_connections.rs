@@ -1,5 +1,6 @@
-//! Opens connections to a distant API server before they are needed. Each concurrent request needs its
-//! own and each port-forward uses one up, and a new one costs two round trips for TCP and TLS.
+//! Opens connections to a distant API server before they are needed. Each concurrent request needs
+//! its own and each port-forward uses one up, and a new one costs two round trips for TCP and TLS.
+//! Holds the latency threshold, and the number and maximum age of the spare connections.
 
 use std::collections::VecDeque;
 use std::pin::pin;

@@ -1,5 +1,6 @@
 //! Parses and deduplicates the API server's `Warning:` headers (RFC 7234 §5.5), and keeps the time
 //! of its `Date:` header.
+//! Holds the tolerance for clock skew, and the deprecation warning that is hidden from users.
 
 use std::collections::HashSet;
 use std::sync::Arc;

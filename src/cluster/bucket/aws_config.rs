@@ -1,5 +1,6 @@
 //! Reads credentials, region and endpoint in the order of the AWS tools: the environment, then the
 //! profile. If neither has keys, `credential_provider` selects their source. Sends no requests.
+//! Lists the supported AWS variables and the unsupported credential sources of a profile.
 
 use std::collections::BTreeMap;
 use std::io::ErrorKind;

@@ -1,5 +1,6 @@
 //! Selects the credential provider when no keys are configured, in the order of the AWS tools: a
 //! web identity, the container endpoint, then the instance metadata service. Sends no requests.
+//! Holds the default addresses and timeout of the metadata service.
 
 use std::net::IpAddr;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! Sends the requests of `object_store` with a deadline, using the same HTTP client, proxy rules
-//! and TLS as for the API server.
+//! Sends the S3 requests of `object_store`, using the same HTTP client, proxy rules and TLS as for
+//! the API server. Holds the S3 request timeout and the message for a bucket in another region.
 
 use std::sync::Arc;
 use std::sync::Mutex;

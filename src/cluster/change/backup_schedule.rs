@@ -1,4 +1,5 @@
-//! Manages the objects of a backup schedule and the record of the last backup.
+//! Applies and deletes the CronJob, Role and other objects of a backup schedule, and writes the
+//! records of the schedule and of the last backup.
 
 use std::collections::BTreeSet;
 use std::fmt;

@@ -1,5 +1,6 @@
 //! Compares an ensemble's objects with their desired state, without changing them. A dry run shows
 //! what the API server would store, so its defaults do not count as differences.
+//! `diff`, `update` and `apply` find drift and pending changes this way.
 
 use futures::FutureExt as _;
 use futures::future::join_all;

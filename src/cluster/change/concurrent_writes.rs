@@ -1,4 +1,4 @@
-//! Sends writes that do not depend on each other in one round trip.
+//! Sends writes that do not depend on each other in one round trip, up to a batch size.
 
 use futures::future::join_all;
 

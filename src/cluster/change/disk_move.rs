@@ -1,4 +1,5 @@
-//! Compares the servers' claims with the desired storage, and writes the records of a move.
+//! Compares the servers' claims with the desired StorageClass and size to find the disks to
+//! replace, and writes the records of a move to new disks.
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;

@@ -1,5 +1,6 @@
-//! Reverts external edits and reclaims field ownership. An apply alone is not enough: it ignores
-//! fields that it omits, and shares ownership of those that it sets to the same value.
+//! Reverts drift (external edits) for `--force-conflicts`, and reclaims field ownership.
+//! An apply alone is not enough: it ignores fields that it omits, and shares ownership of those
+//! that it sets to the same value.
 //!
 //! A single patch resets the desired fields and removes the others, because either step alone might
 //! be invalid. The patch uses its own field manager, which is removed after the apply so that later

@@ -1,4 +1,4 @@
-//! Stores the announcement of a change, and fences the objects that the change relies on.
+//! Stores the change lease, which announces a change, and fences the objects that it relies on.
 //!
 //! The announcement is an annotation on the intent. It is written by compare-and-set, so only one
 //! of two concurrent writers succeeds.

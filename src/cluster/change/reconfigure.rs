@@ -1,5 +1,6 @@
 //! Changes the member list and commits barrier writes in a superuser session with one server, and
 //! classifies failures as transient or permanent.
+//! Holds the path of the barrier znode.
 
 use tokio::time::Instant;
 

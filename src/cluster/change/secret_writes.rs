@@ -1,4 +1,5 @@
-//! Writes the Secrets with certificates and passwords, and records them in the identity.
+//! Writes and deletes the Secrets with TLS certificates and users' passwords, and records them in
+//! the identity. Also makes the kubelets refresh the mounted Secrets.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

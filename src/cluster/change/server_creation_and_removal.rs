@@ -1,4 +1,5 @@
-//! Creates and deletes individual servers of an existing ensemble.
+//! Creates and deletes individual servers of an existing ensemble, and sets the disruption budget
+//! for their number.
 
 use std::collections::BTreeSet;
 

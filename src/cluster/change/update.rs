@@ -1,4 +1,5 @@
-//! Updates an ensemble's objects and disks to their desired state.
+//! Updates an ensemble's objects to their desired state, expands its disks, and deletes old
+//! configuration ConfigMaps. Holds the limit of the wait to recreate a StatefulSet.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,5 +1,5 @@
-//! Updates the intent by compare-and-set, so that a command with a stale observation writes
-//! nothing.
+//! Writes the desired state (the intent) by compare-and-set, so that a command with a stale
+//! observation writes nothing. Also records an update's progress and the state for a rollback.
 
 use std::collections::BTreeSet;
 

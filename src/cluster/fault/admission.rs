@@ -1,4 +1,5 @@
-//! Recognises the messages with which admission rejects an object.
+//! Recognises the messages with which admission rejects an object (webhook, quota, LimitRange, Pod
+//! Security), and holds the hints on what an administrator must allow.
 
 use crate::ensemble::intent::labels;
 

@@ -1,4 +1,5 @@
-//! Selects hints for connection failures by their messages.
+//! Holds the hints for failed connections and TLS handshakes with the API server, and selects them
+//! by the error message.
 
 use crate::ensemble::suggestion::command;
 use crate::text::Text;

@@ -1,5 +1,5 @@
 //! Parses a Forbidden response (apiserver's `forbiddenMessage`) to find the missing RBAC
-//! permission.
+//! permission, and words the hints that name the right and the command that grants it.
 
 use std::fmt;
 

@@ -1,4 +1,5 @@
-//! Observes the source of an adoption, and the names that an ensemble inherited from it.
+//! Observes the source of an adoption for `adopt`: its workloads, pods, old servers, owner and Helm
+//! revisions. Also finds the ensembles that adopt a source, and the state of their new servers.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! Cheap listings of a cluster's ensembles, namespaces, storage classes and volumes.
+//! Cheaply lists a cluster's ensembles, namespaces, StorageClasses and free volumes, for shell
+//! completion and for the checks before servers are created.
 
 use std::collections::BTreeMap;
 

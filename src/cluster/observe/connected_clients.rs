@@ -1,4 +1,5 @@
 //! Lists the sessions that are connected to a server, and finds the pods that they come from.
+//! Also searches a server's log for the clients' SASL and certificate logins.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

@@ -1,4 +1,5 @@
 //! Looks for what still names the original, if an ensemble is in a restored copy of a namespace.
+//! The finding `copied-namespace` reports the result.
 
 use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::core::v1::ConfigMap;

@@ -1,4 +1,5 @@
 //! Samples the servers until it is known whether each has the leader's tree.
+//! Compares znode counts and digests for `diverged-data`, and holds the limit on samples.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,4 +1,5 @@
 //! Finds kubelet evictions in events. The replacement pod has no record of them.
+//! Holds the period for which an eviction counts towards the finding `evicted`.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,6 @@
 //! Finds out why a server is not up, from events and node conditions. These are fetched only when
 //! something is wrong, and skipped without permission.
+//! Holds the autoscaler's event reasons and the grace period for provisioning a volume.
 
 pub(crate) mod incidents;
 pub(crate) mod log_exceptions;

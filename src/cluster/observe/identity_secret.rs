@@ -1,4 +1,5 @@
 //! Observes the identity Secret. The Role for `status` does not cover it, so it may be unknown.
+//! Also adds the backup schedule and the evictions to each managed ensemble.
 
 use std::collections::BTreeMap;
 

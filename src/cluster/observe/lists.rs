@@ -1,4 +1,4 @@
-//! Lists the Kubernetes objects and events of ensembles, with pagination.
+//! Lists the Kubernetes objects and events of ensembles in pages, and holds the default page size.
 
 use std::fmt::Debug;
 

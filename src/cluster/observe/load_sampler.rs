@@ -1,7 +1,8 @@
-//! Samples a server's counters with at most one connection for each refresh, and never resets them.
+//! Samples a server's counters for `top`, with at most one connection for each refresh, and never
+//! resets them. Holds the interval at which watches and ephemeral znodes are counted.
 //!
-//! The AdminServer answers any number of commands on one connection, which stays open. A four-letter word takes a
-//! connection, so a server without an AdminServer gets one word and shows less.
+//! The AdminServer answers any number of commands on one connection, which stays open. Without an
+//! AdminServer, a server gets one four-letter word, which takes a connection, and shows less.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

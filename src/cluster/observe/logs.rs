@@ -1,4 +1,5 @@
-//! Reads container logs, as a tail or as a stream of lines.
+//! Reads container logs, as a tail or as a stream of lines, and searches a server's log within a
+//! timeout.
 
 use std::mem::take;
 use std::pin::Pin;

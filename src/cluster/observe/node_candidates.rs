@@ -1,5 +1,6 @@
 //! Finds the nodes that can mount the disks of unschedulable pods, because the scheduler only
 //! counts nodes. No printed Role may read nodes or volumes, so those are optional.
+//! Also finds a quota that has no room for a helper pod.
 
 use std::collections::BTreeMap;
 

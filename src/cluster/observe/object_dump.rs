@@ -1,4 +1,4 @@
-//! Fetches an ensemble's complete objects for export. Never requests Secrets.
+//! Fetches an ensemble's complete objects and their events for `report`. Never requests Secrets.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,6 @@
-//! Observes what decides the way out of an incident with the servers' volumes. A healthy ensemble
-//! costs no request, and what cannot be read stays unknown.
+//! Observes what decides how to recover from lost or failing disks: the persistent volumes of
+//! deleted claims, write errors such as a full disk, and whether more servers would fit.
+//! A healthy ensemble costs no request, and what cannot be read stays unknown.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Observes the servers' nodes and volumes. It needs cluster-wide rights, which no printed Role has.
+//! Observes the servers' nodes, zones and volumes, and whether their StorageClasses allow
+//! expansion. It needs cluster-wide rights, which no printed Role has.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

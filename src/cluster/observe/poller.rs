@@ -1,6 +1,6 @@
 //! Observes one ensemble repeatedly during a wait. Pods are listed when they may have changed;
 //! other objects and server responses are cached for a while. A decision to act is always based on
-//! a full observation.
+//! a full observation. Holds the maximum ages of the lists; `probe_cache` has those of responses.
 
 mod probe_cache;
 

@@ -1,4 +1,5 @@
 //! Finds the existing objects with names that an ensemble would use, and determines who owns them.
+//! Also reads retained disks, and finds unrelated Services that would select the servers' pods.
 
 pub(crate) mod cpu_constraints;
 pub(crate) mod network_policies;

@@ -1,4 +1,5 @@
 //! Probes many servers with bounded concurrency, and gives up on unresponsive nodes.
+//! Holds the concurrency limit, and the number of timeouts after which a node is skipped.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Searches the servers' recent logs for the clients that they reject.
+//! Searches the servers' recent logs for the clients that they reject (finding `rejected-clients`).
 
 use std::collections::BTreeSet;
 use std::time::Duration;

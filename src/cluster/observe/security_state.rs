@@ -1,4 +1,4 @@
-//! Observes an ensemble's TLS and login Secrets, and the certificates that its servers present.
+//! Observes an ensemble's TLS and SASL Secrets, and the certificates that its servers present.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
 //! Detects a leader that does not commit writes, which no four-letter word reports.
+//! The test opens a session, and the finding `leader-stalled` reports the result.
 
 use futures::StreamExt as _;
 use futures::stream;

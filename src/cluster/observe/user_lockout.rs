@@ -1,4 +1,5 @@
-//! Looks for an ACL that has not followed a change of a user's password.
+//! Looks for an ACL that locks a user out because it has not followed a change of the password.
+//! Holds the time limit of the search.
 
 use std::time::Duration;
 

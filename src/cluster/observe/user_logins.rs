@@ -1,4 +1,5 @@
-//! Observes the users' Secrets, and logs in with them to learn what the servers have loaded.
+//! Observes the users' Secrets, and tries SASL logins with their passwords to learn what the
+//! servers have loaded. Lists the known keys of a user's Secret.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! Queries a server's AdminServer for its clients, watches, ephemeral znodes, clock and system properties.
+//! Queries a server's AdminServer for its clients, watches, ephemeral znodes, digests, clock and
+//! system properties, such as `jute.maxbuffer`. Holds the limit above which paths are not listed.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

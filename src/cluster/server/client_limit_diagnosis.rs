@@ -1,6 +1,7 @@
 //! Detects that a server closes connections because an address has reached its limit (ZooKeeper:
 //! `maxClientCnxns`). The server reports this only in its log, but the AdminServer, which has no
 //! such limit, lists the connections and the limit.
+//! Holds the message that explains the connection limit to the user.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

@@ -1,5 +1,5 @@
-//! Runs a shell in a server's container to measure its volumes and to delete old data left by a
-//! restore. It must not touch the server's live data.
+//! Runs `df` and `du` in a server's container to measure disk usage, and deletes old data left by a
+//! restore, each within a timeout. It must not touch the server's live data.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Fetches the plugin's own passwords and certificates from an ensemble's Secrets.
+//! Fetches the plugin's own passwords and certificates from an ensemble's Secrets: the superuser's
+//! login, the credentials that a server requires of clients, and the quorum certificate.
 
 use k8s_openapi::api::core::v1::Secret;
 use kube::Api;

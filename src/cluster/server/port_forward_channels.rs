@@ -2,7 +2,7 @@
 //! `2i` carries the data of stream `i`, and channel `2i + 1` the kubelet's errors for it. The first
 //! message on each channel is the port number
 //! (`k8s.io/kubelet/pkg/cri/streaming/portforward/websocket.go`). kube's own forwarder cannot open
-//! a port twice.
+//! a port twice. Holds the buffer size and the limit on a message's size.
 
 use std::io;
 use std::pin::Pin;

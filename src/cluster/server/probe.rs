@@ -1,4 +1,5 @@
-//! Probes one server for its state. Failures are returned as values, within the timeout.
+//! Probes one server for its state with the four-letter words `srvr`, `conf`, `mntr` and `dirs`.
+//! Failures are returned as values, within the timeout.
 
 mod config_znode;
 mod lost_stream_detection;

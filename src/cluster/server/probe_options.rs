@@ -1,4 +1,5 @@
-//! The depth and timeout of server probes.
+//! Defines the depths of server probes, the default probe timeout, and the delay before probing
+//! again after two leaders were seen.
 
 use std::time::Duration;
 

@@ -1,5 +1,6 @@
-//! The timeout for server responses. Unless the user sets it, it grows with the latency of the API
-//! server, which relays the queries.
+//! Computes the timeout for server responses. Unless the user sets `--probe-timeout`, it grows with
+//! the latency of the API server, which relays the queries, up to a limit. `probe_options` has the
+//! default.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;

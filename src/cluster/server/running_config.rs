@@ -1,4 +1,5 @@
 //! Reads the configuration of a server of any layout from its process and the files that it names.
+//! Also checks whether a name resolves in a pod, and whether a disk's member list gives it a vote.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Runs a shell script in a server's container. This is the only use of `pods/exec`.
+//! Runs a shell script in a server's container, with a limit on the output that is read as text.
+//! This is the only use of `pods/exec`.
 
 use futures::StreamExt as _;
 use k8s_openapi::api::core::v1;

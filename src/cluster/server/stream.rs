@@ -1,4 +1,4 @@
-//! Byte streams to servers, and their connection errors.
+//! Defines byte streams to servers, and classifies and words the reasons why a pod is unreachable.
 
 use std::fmt;
 use std::io;

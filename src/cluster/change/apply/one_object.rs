@@ -1,4 +1,4 @@
-//! Applies one object within the fence of a change.
+//! Applies one object within the fence of a change, with a limit on retries after a conflict.
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;

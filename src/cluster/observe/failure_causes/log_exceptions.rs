@@ -1,4 +1,5 @@
-//! Finds repeated exceptions in the logs of servers that run but do not serve.
+//! Finds repeated exceptions in the logs of servers that run but do not serve, including failures
+//! to load a key store or trust store. Holds the periods that are searched and the read timeout.
 
 use std::time::Duration;
 

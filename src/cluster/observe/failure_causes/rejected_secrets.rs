@@ -1,4 +1,5 @@
 //! Reads from the servers' logs why their pods have not loaded a TLS Secret.
+//! Holds the period that is searched for the finding `rejected-secret`.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
 //! Caches probe results and decides which servers must be probed again.
+//! Holds the probe intervals during a wait, and the maximum ages of responses.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Reads the NetworkPolicies that may affect an ensemble's servers.
+//! Reads the NetworkPolicies that may affect an ensemble's servers, and finds the blocking ones.
+//! Lists the API groups of network plugins' own policies, such as Cilium's.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
 //! Detects whether OpenShift assigns the user ids of a namespace's pods.
+//! Lists the namespaces that are exempt from security context constraints.
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;

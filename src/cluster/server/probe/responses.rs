@@ -1,4 +1,5 @@
-//! Converts responses to four-letter words into the types of an observation.
+//! Converts responses to `srvr`, `mntr` and `dirs` into the types of an observation. Holds the
+//! quantiles that are read for write latency and fsync time, and their minimum number of samples.
 
 use std::time::Duration;
 
