@@ -1,4 +1,5 @@
-//! Evaluates the health of an observed ensemble. Performs no I/O.
+//! Evaluates the health of an observed ensemble. Performs no I/O. `verdict` has the summary, and
+//! `danger` the thresholds that `check` shares with the guard.
 //!
 //! `assess` returns the verdict and the findings, most severe first. Each finding comes from a
 //! rule in `checks`. Search for its id to find the rule, its section in `docs/findings.md` and its

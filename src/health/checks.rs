@@ -1,4 +1,5 @@
-//! The registry of health rules. Each rule is declared next to its check, a function from an
+//! The registry of health rules: their order, the titles of their groups, and which of them
+//! `status` runs as well as `check`. Each rule is declared next to its check, a function from an
 //! observation to cases.
 
 pub(crate) mod admin_server;

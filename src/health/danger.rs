@@ -1,5 +1,7 @@
 //! The dangers that follow from settings, data and clients together, and their thresholds. `check`
 //! applies them to the settings that run, and the guard and a restore to those that are wanted.
+//! Holds the percentage of a limit at which usage is a warning, the heap and disk that data needs,
+//! and the messages about large znodes, ephemeral znodes, watches, connections and TTL znodes.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Explains a recent election from the servers' logs, and finds its cure.
+//! Explains a recent election from the servers' logs, and finds its cure, for `recent-election`.
+//! Holds the longest disk stall for which it advises a higher `syncLimit`.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;

@@ -1,4 +1,5 @@
-//! Groups the servers that fail together, and finds the groups whose loss would end the quorum.
+//! Groups the servers that fail together, by node or zone, and finds the groups whose loss would
+//! end the quorum. Adds those groups to the summary line of `status`.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! Judges a change by what the registered findings declare about it.
+//! Judges a change by what the registered findings declare about it: which of them refuse it or
+//! warn of it, and which forbid destroying a disk or a backup.
 
 use std::collections::BTreeMap;
 

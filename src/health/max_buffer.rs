@@ -1,4 +1,5 @@
-//! An ensemble's `jute.maxbuffer`, and the command that raises it.
+//! An ensemble's `jute.maxbuffer`, and the command that raises it. Also estimates the size of a
+//! znode's child list from an assumed length of names.
 
 use std::fmt;
 

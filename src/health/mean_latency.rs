@@ -1,5 +1,5 @@
-//! The latency limits, and how they apply to servers without the Prometheus provider, which report
-//! only totals.
+//! The latency thresholds of `slow-disk` (fsync) and `slow-writes`, and how they apply to servers
+//! without the Prometheus provider, which report only totals. A mean needs a minimum of samples.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;

@@ -1,4 +1,5 @@
-//! Detects memory and CPU limits that are too low, and builds the commands that raise them.
+//! Detects memory and CPU limits that are too low, and builds the commands that raise them. Holds
+//! the lowest usable CPU limit, and the advice for a server that ran out of memory (OOM).
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;

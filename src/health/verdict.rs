@@ -1,5 +1,5 @@
 //! The overall health verdict and the quorum arithmetic behind it (ZooKeeper Administrator's Guide:
-//! a majority of voters decides).
+//! a majority of voters decides). Holds the words of the summary line of `status`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Rules based on AdminServer reports: connections per address, digest mismatches and clock skew.
+//! Rules based on AdminServer reports: connections per address (`crowded-address`), digest
+//! mismatches (`different-digests`) and clock skew (`clock-skew`), with the threshold for the skew.
 //! Only `check` queries the AdminServers.
 
 use crate::ensemble::Observed;

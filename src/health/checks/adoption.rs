@@ -1,4 +1,5 @@
-//! Rules for an adoption in progress, and for what a finished one has left.
+//! Rules for an adoption in progress, and for what a finished one has left: `adoption` and
+//! `inherited-names`.
 
 use serde_json::json;
 

@@ -1,4 +1,6 @@
-//! The rules for the runs of `apply`, which nobody may be watching.
+//! The rules for the runs of `apply`, which nobody may be watching: `failed-apply` and
+//! `removed-backups`. Holds the time limit after which a running Job counts as failed, and how long
+//! a failure is mentioned.
 
 use jiff::Timestamp;
 

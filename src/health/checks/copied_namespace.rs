@@ -1,4 +1,4 @@
-//! The rule for what is left to do in a restored copy of a namespace.
+//! The rule `copied-namespace`, for what is left to do in a restored copy of a namespace.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::copied_namespace::Leftover;

@@ -1,4 +1,6 @@
-//! Rules for the load that data and sessions put on the servers. Only `check` runs them.
+//! Rules for the load that data and sessions put on the servers: `filling-heap`, `slow-disk`,
+//! `old-snapshot`, `large-session` and `silent-session`. Only `check` runs them. The fsync
+//! threshold is in `mean_latency`, and those for the heap and for sessions are in `danger`.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;

@@ -1,5 +1,6 @@
-//! Rules for ensembles that lack the defaults of new ones. They are informational, so that
-//! upgrading the plugin changes no exit code, and they share one fix, so that servers restart once.
+//! Rules for ensembles that lack the defaults of new ones: `no-cpu-request`, `missing-protection`
+//! and `old-defaults`. They are informational, so that upgrading the plugin changes no exit code,
+//! and they share one fix, so that servers restart once.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;

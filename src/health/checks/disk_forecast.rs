@@ -1,5 +1,6 @@
-//! Predicts the space that snapshots and transaction logs take just before a purge
-//! (ZooKeeper: `SyncRequestProcessor.shouldSnapshot` and `PurgeTxnLog`).
+//! Predicts the space that snapshots and transaction logs take just before a purge (ZooKeeper:
+//! `SyncRequestProcessor.shouldSnapshot` and `PurgeTxnLog`). Holds the rule `disk-peak`, the sizes
+//! and periods that it assumes, and the smallest size of a new disk.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;

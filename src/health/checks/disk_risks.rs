@@ -1,4 +1,5 @@
 //! Rules for disks that serve well now, but whose place or origin can cost acknowledged writes.
+//! They report `disks-on-one-node` and `restored-disk`.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;

@@ -1,4 +1,4 @@
-//! The rule for servers that have different trees after the same transaction.
+//! The rule `diverged-data`, for servers that have different trees after the same transaction.
 
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;

@@ -1,5 +1,6 @@
-//! Rules for external edits to an ensemble's objects, which may only take effect at the next
-//! restart, and for unrelated objects that have its labels.
+//! Rules for drift: external edits to an ensemble's objects, which may only take effect at the next
+//! restart (`foreign-field`, `relabelled`), and unrelated objects that have its labels
+//! (`stranger`). `config`, `image` and `removed_fields` have the rules for those edits.
 
 pub(crate) mod config;
 pub(super) mod image;

@@ -1,4 +1,6 @@
-//! Rules for the ways in which a server runs out of memory although its data is small.
+//! Rules for the ways in which a server runs out of memory although its data is small. They report
+//! `heap-over-limit` and `growing-metrics`. Holds the heap that Prometheus metrics take for each
+//! top-level znode, and the limit on the number of those names.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;

@@ -1,5 +1,5 @@
-//! Rules for the identity Secret. Pods need it to start, and its password authorizes
-//! reconfiguration.
+//! Rules for the identity Secret: `no-identity`, `other-identity` and `new-identity`. Pods need it
+//! to start, and its superuser password authorizes reconfiguration.
 
 use std::collections::BTreeSet;
 

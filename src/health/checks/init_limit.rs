@@ -1,4 +1,5 @@
-//! The rule that `initLimit` leaves a new leader the time to write its snapshot.
+//! The rule `short-init-limit`: `initLimit` must leave a new leader the time to write its snapshot.
+//! The threshold is in `danger`.
 
 use std::time::Duration;
 

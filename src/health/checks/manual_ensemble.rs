@@ -1,4 +1,5 @@
-//! Rules for manually created ensembles, and for servers that do not allow `conf` or `mntr`.
+//! Rules for manually created ensembles, and for servers that do not allow `conf` or `mntr`. They
+//! report `shared-service`, `no-election-port`, `members-unknown`, `sync-unknown` and `by-hand`.
 
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;

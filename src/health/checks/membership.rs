@@ -1,4 +1,6 @@
-//! Rules that compare the reported member lists with each other and with the existing servers.
+//! Rules that compare the reported member lists with each other and with the existing servers. They
+//! report `two-leaders`, `config-differs`, `not-a-member`, `member-without-pod`, `no-address` and
+//! `size` (a single voter or an even number).
 
 use std::collections::BTreeSet;
 

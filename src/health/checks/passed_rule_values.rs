@@ -1,5 +1,5 @@
-//! The measured value and the limit of each threshold rule, shown when the rule passes. The value
-//! is that of the server closest to the limit.
+//! Formats the measured value and the limit that `check` shows when a threshold rule passes. The
+//! value is that of the server closest to the limit. The thresholds are defined elsewhere.
 
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;

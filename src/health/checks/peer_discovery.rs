@@ -1,5 +1,6 @@
-//! Rules for peer discovery at startup. Servers read their peers' Service addresses from a
-//! ConfigMap. Those created by earlier releases use the namespace's service links instead.
+//! Rules for peer discovery at startup: `stale-addresses` and `service-links`. Servers read their
+//! peers' Service addresses from a ConfigMap. Those created by earlier releases use the namespace's
+//! service links instead.
 
 use std::collections::BTreeMap;
 

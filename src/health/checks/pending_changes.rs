@@ -1,5 +1,5 @@
-//! Rules for pending operations: disks being deleted, running or abandoned changes, and
-//! StatefulSets left without an intent.
+//! Rules for pending operations: disks being deleted (`disk-going`), running or abandoned changes
+//! (`change-under-way`, `change-left`), and StatefulSets left without an intent (`no-intent`).
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;

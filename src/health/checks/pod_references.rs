@@ -1,4 +1,4 @@
-//! The rule for a missing Secret, ConfigMap or key that the pod template names.
+//! The rule `missing-reference`, for a missing Secret, ConfigMap or key in the pod template.
 
 use crate::ensemble::Observed;
 use crate::ensemble::intent::pod_template::references::Lookup;

@@ -1,4 +1,4 @@
-//! The rule for hard quotas that are nearly full. Only `check` runs it.
+//! The rule `filling-quota`, for hard znode quotas that are nearly full. Only `check` runs it.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::hard_quotas::HardLimit;

@@ -1,4 +1,5 @@
-//! The rule for a server's next pod, which `restart` tries before it stops the present one.
+//! The rule `refused-pod`, for a server's next pod, which `restart` tries before it stops the
+//! present one.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::helper_trials::PodTrial;

@@ -1,4 +1,4 @@
-//! The rule for clients that the servers keep rejecting.
+//! The rule `rejected-clients`, for clients that the servers keep rejecting.
 
 use std::collections::BTreeSet;
 

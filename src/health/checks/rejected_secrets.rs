@@ -1,4 +1,5 @@
-//! The rule for a TLS Secret that the plugin finds usable, but that a pod has rejected.
+//! The rule `rejected-secret`, for a TLS Secret that the plugin finds usable, but that a pod has
+//! rejected.
 
 use std::collections::BTreeMap;
 

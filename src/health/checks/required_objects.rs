@@ -1,5 +1,7 @@
-//! Rules for the objects that clients and restarting servers depend on: Services, StatefulSets, the
-//! configuration and the intent. Running servers keep working for a while without them.
+//! Rules for the objects that clients and restarting servers depend on: Services (`client-service`,
+//! `server-service`), StatefulSets (`no-statefulset`), the configuration (`no-config`) and the
+//! intent (`bad-intent`). Running servers keep working for a while without them. `no-policy`
+//! reports a missing NetworkPolicy.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! The rule for retained disks of removed servers. They are harmless, but cost money and hold data.
+//! The rule `kept-disks`, for retained disks of removed servers. They are harmless, but cost money
+//! and hold data.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;

@@ -1,4 +1,6 @@
-//! Rules that compare the Kubernetes objects with the desired state.
+//! Rules that compare the Kubernetes objects with the desired state: an unfinished `create` or
+//! `update` (`unsealed`, `unmade`, `unfinished-update`), `scaled` StatefulSets, outdated pods
+//! (`old-template`), servers on one node (`co-located`) and missing RBAC permissions (`rights`).
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;

@@ -1,5 +1,7 @@
-//! Rules for servers that are near their capacity. They need extra queries, so only `check` runs
-//! them.
+//! Rules for servers that are near their capacity: `filling-disk`, `open-files`,
+//! `waiting-requests`, `slow-writes` and `recent-election`. They need extra queries, so only
+//! `check` runs them. Holds the threshold for outstanding requests, and the time that a new server
+//! gets to join.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;

@@ -1,4 +1,5 @@
-//! Rules for unfinished membership changes and stale addresses in the member list.
+//! Rules for unfinished membership changes (`unfinished-scale`) and stale addresses in the
+//! member list (`address-differs`).
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Rules for certificates and logins. A bad certificate has no effect on established connections,
+//! The rules of `tls status` for invalid or expiring certificates, their names, missing or old CAs,
+//! client Secrets and client addresses. A bad certificate has no effect on established connections,
 //! so an ensemble can look healthy until its next restart or election.
 
 use std::collections::BTreeMap;

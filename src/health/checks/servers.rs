@@ -1,4 +1,6 @@
-//! Rules for the state of individual servers.
+//! Rules for individual servers that are down (`server-down`), not ready, read-only, behind,
+//! out of sync, standalone, restarted after a crash or evicted, and for mixed versions and
+//! digest mismatches. Holds the lag threshold and the grace periods for unready pods.
 
 use std::collections::BTreeMap;
 

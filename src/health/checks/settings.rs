@@ -1,5 +1,6 @@
-//! Rules for settings that risk data loss, full disks or exposure. The risks are latent, so only
-//! `check` runs these rules.
+//! Rules for versions and settings that risk data loss, full disks or exposure: `known-defects`,
+//! `known-vulnerabilities`, `ineffective-login`, `loose-image`, `no-purge`, `open-admin` and
+//! `unwise-settings`. The risks are latent, so only `check` runs these rules.
 
 use std::collections::BTreeMap;
 

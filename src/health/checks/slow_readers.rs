@@ -1,5 +1,5 @@
-//! The rule for servers that use Netty, which keeps unread responses outside the heap without any
-//! back pressure (`NettyServerCnxn.sendResponse`).
+//! The rule `slow-readers`, for servers that use Netty, which keeps unread responses outside the
+//! heap without any back pressure (`NettyServerCnxn.sendResponse`).
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;

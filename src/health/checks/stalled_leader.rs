@@ -1,4 +1,4 @@
-//! The rule for a leader that is serving but commits no writes.
+//! The rule `leader-stalled`, for a leader that is serving but commits no writes.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;

@@ -1,4 +1,5 @@
-//! The rule for servers that serve at the moment, but keep losing their leader or their sessions.
+//! The rule `unstable`, for servers that serve at the moment, but keep losing their leader or their
+//! sessions. Holds the threshold for repeated elections, and the time to count as recovered.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! The rule for users who cannot log in, or could not after a restart.
+//! Rules for users whose SASL login fails, or would after a restart (`no-login`), and for an
+//! unfinished password rotation (`old-password`).
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Rules for missing, lost, unmarked and nearly full data volumes.
+//! Rules for missing, lost, unmarked and nearly full data volumes. They report `data-in-pods`,
+//! `lost-disks`, `unmarked-disk` and `filling-volume`.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;

@@ -1,4 +1,5 @@
-//! Rules for zones, network policies and readiness probes.
+//! Rules for zones (`one-zone`), NetworkPolicies (`blocked-peers`, `blocked-clients`,
+//! `open-quorum-ports`, `policy-mode`) and readiness probes (`no-probe`).
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;

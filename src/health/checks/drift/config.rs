@@ -1,5 +1,5 @@
-//! The rule for a configuration ConfigMap that was replaced externally. The ConfigMap is immutable,
-//! and its name is derived from its contents.
+//! The rule `other-config`, for a configuration ConfigMap that was replaced externally. The
+//! ConfigMap is immutable, and its name is derived from its contents.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::ExternalEdit;

@@ -1,5 +1,5 @@
-//! The rule for a StatefulSet image that was set externally. The finding names the field manager
-//! and offers to revert or adopt the image.
+//! The rule `image-differs`, for a StatefulSet image that was set externally. The finding names the
+//! field manager and offers to revert or adopt the image.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,5 @@
-//! The rule for fields removed from a server's StatefulSet. Kubernetes does not record who removed
-//! a field.
+//! The rule `removed-field`, for fields removed from a server's StatefulSet. Kubernetes does not
+//! record who removed a field.
 
 use std::collections::BTreeMap;
 
