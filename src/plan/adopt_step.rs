@@ -1,4 +1,5 @@
-//! The steps of an adoption, and the change that each makes to its record.
+//! The steps of `adopt`, the words that describe them to users, and the change that each makes to
+//! the record of the adoption.
 
 use std::collections::BTreeSet;
 use std::fmt;

@@ -1,4 +1,5 @@
-//! Decides which connected clients a change of the security settings would cut off.
+//! Decides which connected clients a change of the TLS or SASL settings would cut off, and words
+//! the reason for each.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;

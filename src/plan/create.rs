@@ -1,4 +1,5 @@
-//! Planners for creating an ensemble.
+//! Planners for `create`. `start_resume_or_refuse` decides how it begins, `await_quorum` when the
+//! bootstrap is done, and `cpu_request` how much CPU a server requests by default.
 
 pub(crate) mod await_quorum;
 pub(crate) mod cpu_request;

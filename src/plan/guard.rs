@@ -1,5 +1,6 @@
 //! The guard on every route to a new desired state. `review` compares what the servers run, and the
-//! data and clients that they have, with the settings that they are to get.
+//! data and clients that they have, with the settings that they are to get. `data` has the rules
+//! for the data, `security` for TLS and logins, and `agreement` for settings that need stages.
 //!
 //! The stored intent is no input: after an interrupted command, it already equals the goal.
 

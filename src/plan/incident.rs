@@ -1,4 +1,5 @@
-//! Chooses the next step of an incident, for `status`, `check`, refusals and waits.
+//! Chooses the next step of an incident, for `status`, `check`, refusals and waits. Holds the order
+//! of the rules. The child modules have the advice for each kind of fault.
 //!
 //! The first rule that applies decides. Steps that save data come first, then those that lose
 //! nothing, and last those that may lose writes. A change is finished only when no fault is left.

@@ -1,5 +1,6 @@
 //! The planner that restarts an existing ensemble from a single disk, for in-place `restore` and
-//! `repair --quorum`.
+//! `repair --quorum`. Holds their refusals, those of `restore --undo`, and the time limit for
+//! resuming an interrupted restore.
 //!
 //! No surviving data is changed or deleted until the new data is complete on the first disk and the
 //! announcement records that. No server runs until all disks with the old UUID are deleted.

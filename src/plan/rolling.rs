@@ -1,5 +1,6 @@
-//! The rollout logic shared by restart and update: moves servers to their latest pod template one
-//! at a time.
+//! The rolling restart shared by `restart` and `update`: moves servers to their latest pod template
+//! one at a time. Holds the timeout after which an unready pod counts as stuck. The planners of the
+//! verbs are in `restart`, `update`, `replace` and `move_disks`.
 //!
 //! Down servers go first, then followers and observers, and the leader last. A serving server is
 //! restarted only while all others are in sync, starting with any that is losing its disk.

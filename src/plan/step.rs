@@ -1,4 +1,5 @@
-//! The planners' output: steps to perform and reasons to wait.
+//! The planners' output: steps to perform and reasons to wait. Holds the words in which a plan and
+//! `--dry-run` show each step, and decides which steps are destructive.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! Decides when an update stops waiting for a server, and whether an unattended one is then reverted.
+//! Decides when an update stops waiting for a server, and whether one by `apply` is then reverted.
+//! Holds the timeout for a pod that waits for a node, an image or a Secret.
 
 pub(crate) mod hold;
 pub(crate) mod ownership;

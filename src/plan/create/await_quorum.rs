@@ -1,4 +1,5 @@
-//! The bootstrap planner: waits for a new ensemble's quorum, seals it, or fails with the cause.
+//! The bootstrap planner of `create`: waits for a new ensemble's quorum, seals it, or fails with
+//! the cause. Holds the grace period in which a failure may outlast its fix.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,5 +1,5 @@
-//! Fits the default CPU request to a namespace, so that it never makes a pod invalid or forbidden.
-//! All amounts are in millicores.
+//! Fits the default CPU request to a namespace's LimitRanges and ResourceQuotas, so that it never
+//! makes a pod invalid or forbidden. Holds the minimum request. All amounts are in millicores.
 
 use crate::ensemble::Quantity;
 use crate::ensemble::settings::servers::default_cpu;

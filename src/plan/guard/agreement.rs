@@ -1,5 +1,6 @@
-//! The settings on which servers must agree. During a rolling restart, each of them can lead or follow
-//! a server with the other settings, so some changes need stages.
+//! The settings on which servers must agree: `tickTime`, `syncLimit`, and the table of stages for
+//! quorum SASL and TLS. During a rolling restart, each server can lead or follow one with the other
+//! settings, so some changes need stages.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::setting_change::SettingChange;

@@ -1,4 +1,5 @@
-//! Decides whether fewer servers admit the connections that an ensemble has.
+//! Decides for `scale` whether fewer servers admit the connections that an ensemble has, within
+//! `maxClientCnxns` and `maxCnxns`, and finds limits that would.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

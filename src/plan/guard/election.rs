@@ -1,4 +1,5 @@
-//! Predicts the election that a plan causes, and how long it pauses writes.
+//! Predicts the election that a plan causes, and how long it pauses writes. Holds the warnings
+//! about that pause and about a short `initLimit`.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! The guard's rules about a change of the TLS mode or the logins.
+//! The guard's rules about a change of the TLS mode or the SASL logins: what running servers cannot
+//! do, which protection is lost, and the warnings about side effects on clients.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::security_settings::JAAS_FLAG;

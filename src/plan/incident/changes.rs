@@ -1,4 +1,5 @@
-//! The steps that finish an interrupted change, or go back from it.
+//! The next steps that finish an interrupted change, such as `update` or `scale`, or go back from
+//! it. Holds the time within which a server with working settings must join.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;

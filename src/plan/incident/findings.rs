@@ -1,4 +1,5 @@
-//! The steps for incidents whose finding knows its own cure.
+//! The next steps for incidents whose finding knows its own cure, such as `two-leaders` and
+//! `diverged-data`, and for servers that are stuck or starting. Holds the time of a normal start.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Probe;

@@ -1,4 +1,5 @@
-//! The step for servers that elect one leader after another, and give up on each.
+//! The next step for servers that elect one leader after another, and give up on each because
+//! `initLimit` is too short.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;

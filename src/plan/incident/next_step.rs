@@ -1,4 +1,5 @@
-//! The advice for an incident: its root cause, and the one step to take now.
+//! The advice for an incident: its root cause, and the one step to take now. Holds the list of
+//! findings whose commands must wait for their own step.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! The steps for an ensemble's deleted or edited objects.
+//! The next steps for an ensemble's deleted or edited objects: an unusable intent, lost labels,
+//! missing StatefulSets, a missing seal, or a NetworkPolicy that blocks the peers.
 
 use crate::ensemble::Member;
 use crate::ensemble::ObjectRef;

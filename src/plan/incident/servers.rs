@@ -1,4 +1,5 @@
-//! The steps for servers that are down for a known root cause.
+//! The next steps for servers that are down for a known root cause, such as a lost or cordoned
+//! node, a ResourceQuota, a rejected pod, a hung server, a full disk or lack of memory.
 
 use std::collections::BTreeSet;
 

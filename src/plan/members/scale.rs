@@ -1,4 +1,5 @@
 //! The scale planner: reaches the desired number of voters and observers one safe step at a time.
+//! Holds the delay in which leaving servers persist the new member list.
 //!
 //! The first rule that applies decides. A joining server syncs before it votes. A leaving server is
 //! stopped only after it has left the member list and a write has been committed without it. The

@@ -1,4 +1,5 @@
-//! Decides which servers a rollout must try as a client, and which failure stops it.
+//! Decides which servers a rollout must try as a client, and which failure stops it. Holds the
+//! number of attempts that must fail before a failure counts.
 //!
 //! A server is also tried before it stops. If clients got no further with it than with a restarted
 //! one, the change is not the cause and continuing harms nobody.

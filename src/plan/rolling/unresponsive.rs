@@ -1,5 +1,6 @@
-//! Decides when a down or unreachable server may be restarted: only once the quorum is known not to
-//! depend on it, or if nothing else can end an outage.
+//! Decides when a down, hung or unreachable server may be restarted: only once the quorum is known
+//! not to depend on it, or if nothing else can end an outage. Holds the timeout after which an
+//! election counts as an outage.
 
 use std::collections::BTreeSet;
 

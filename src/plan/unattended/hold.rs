@@ -1,5 +1,6 @@
-//! Decides which manual changes a repeated run of an unchanged file must leave in place. Each
-//! setting declares the `effect` by which it is judged.
+//! Decides which manual changes a repeated `apply` of an unchanged file must leave in place. Each
+//! setting declares the `effect` by which it is judged. Holds the list of values in `config`,
+//! `jvmFlags` and `podTemplate` that turn a protection off.
 
 use std::collections::BTreeSet;
 
