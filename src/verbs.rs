@@ -1,4 +1,5 @@
 //! The verbs and their dispatch. Each verb has its own module, and no verb imports another.
+//! A verb's module declares its flags, help text and examples, and names its RBAC permissions.
 
 pub(crate) mod adopt;
 pub(crate) mod apply;

@@ -1,4 +1,5 @@
 //! `adopt`: takes over an ensemble that another tool created, while its clients keep writing.
+//! It has the flags and the default timeout; `adopt::workflow` performs the migration.
 
 use std::path::PathBuf;
 use std::time::Duration;

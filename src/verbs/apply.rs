@@ -1,4 +1,6 @@
 //! `apply`: creates or changes ensembles so that they match their files.
+//! It has the flags, and reads the environment variables for the Helm chart and `--release`.
+//! `apply::workflow` does the work, and `apply::flags::ensemble_file` reads the files.
 
 use std::path::PathBuf;
 

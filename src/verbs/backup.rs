@@ -1,5 +1,6 @@
-//! `backup`: writes an exact copy of an ensemble's data to one file. `archive::capture` fetches the
-//! data.
+//! `backup`: writes an exact copy of an ensemble's data to one file, warns of findings that put it
+//! in doubt, and records it for `status`. `archive::capture` fetches the data. The flags are in
+//! `args`, retention is in `prune`, and the CronJob is managed by `schedule`.
 
 mod args;
 pub(super) mod diff;

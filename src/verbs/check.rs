@@ -1,4 +1,6 @@
 //! `check`: reports the result of every health check, including those that pass.
+//! With `--pre`, it runs `workflow::create::preflight` instead. The checks are in `health::checks`,
+//! and the output is in `view::check`.
 
 use clap::Args;
 use tokio::sync::oneshot;

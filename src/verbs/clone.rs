@@ -1,4 +1,6 @@
 //! `clone`: creates an ensemble with the data and settings of another.
+//! It has the flags and the default timeout. `archive::capture` takes a backup of the source, and
+//! `backup::workflow::restore::new_ensemble` restores it.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! `completion`: installs and removes the link through which kubectl requests completions. `cli`
-//! generates the shell scripts.
+//! `completion`: installs and removes the link through which kubectl requests completions, and
+//! chooses its directory (`--dir`, krew, `PATH`). `cli` generates the shell scripts.
 
 pub(crate) mod link;
 

@@ -1,5 +1,6 @@
 //! `connection-string`: prints an ensemble's client addresses in the format that the client
-//! software expects.
+//! software expects. It has the flags and their defaults. `in_cluster`, `external` and
+//! `third_party` find the addresses, and `tools::view::connection` renders the formats of `--for`.
 
 mod certificate_check;
 mod chroot;

@@ -1,4 +1,6 @@
 //! `create`: creates an ensemble, or completes a partial one, until its servers report a quorum.
+//! It has the default timeout, and prints the manifests for `--dry-run=client`. The flags of the
+//! settings are in `flags::create`, and `workflow::create` does the work.
 
 use std::path::PathBuf;
 use std::time::Duration;

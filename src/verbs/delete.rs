@@ -1,4 +1,6 @@
-//! `delete`: deletes the ensemble's objects. Retains the data by default.
+//! `delete`: deletes the ensemble's objects. Retains the data unless `--delete-data` is given.
+//! It has the flags, the default timeout, the confirmation question and the warnings about retained
+//! disks. `stages` deletes the objects.
 
 mod stages;
 

@@ -1,4 +1,6 @@
-//! `diff`: compares an ensemble's desired state with its actual objects.
+//! `diff`: compares an ensemble's desired state with its actual objects to show drift, or previews
+//! an update or an ensemble file (`-f`). `cluster::change::compare` compares the objects, and
+//! `apply::workflow::survey` the files.
 
 use std::path::PathBuf;
 

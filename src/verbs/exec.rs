@@ -1,4 +1,6 @@
 //! `exec`: sends four-letter words to servers, without needing a shell, `nc` or Java in the pod.
+//! It has the response timeout and the question before statistics are reset.
+//! `engine::four_letter` sends the words, and `tools::view::exec_json` has the JSON output.
 
 use std::time::Duration;
 

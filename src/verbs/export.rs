@@ -1,4 +1,5 @@
 //! `export`: prints the ensemble file that declares an ensemble as it is.
+//! `fields` builds the file's `spec`, and omits the defaults.
 
 mod fields;
 

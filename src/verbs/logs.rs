@@ -1,4 +1,5 @@
-//! `logs`: prints the servers' logs, merged by time.
+//! `logs`: prints the servers' logs, filtered by level and pattern. It has the time for which
+//! `--follow` holds a line back. `server_stream` reads each log, and `merge` orders the lines.
 
 mod merge;
 mod server_stream;

@@ -1,4 +1,5 @@
 //! `monitoring`: prints the scrape configuration, the alerts and the dashboard for an ensemble.
+//! It warns of objects that no Prometheus would select. `tools::view::monitoring` builds them.
 
 use std::collections::BTreeSet;
 

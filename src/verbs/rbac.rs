@@ -1,5 +1,6 @@
 //! `rbac`: prints the Role that verbs need and its binding, for an administrator to apply. Does not
-//! contact the cluster.
+//! contact the cluster. It parses the subject of `--for`, and names the verbs that the Role for all
+//! verbs leaves out. `rights` builds the objects.
 
 use clap::Args;
 use serde::Serialize;

@@ -1,5 +1,7 @@
 //! `repair`: fixes a lost quorum, diverged data, or member list addresses that no longer match the
-//! Services.
+//! Services. It has the flags and the default timeout. `backup::workflow::restore::in_place`
+//! repairs the quorum, `diverged_data` compares the data, and `plan::members::addresses` plans
+//! addresses.
 
 mod diverged_data;
 mod stale_ephemerals;

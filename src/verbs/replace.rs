@@ -1,5 +1,6 @@
 //! `replace`: restarts a server that lost its disk or node on an empty disk, so that it syncs from
-//! the others.
+//! the others. It has the flags and the confirmation question, and first saves the tree of a stale
+//! leader. `plan::rolling::replace` plans the steps.
 
 use std::cell::Cell;
 use std::path::Path;

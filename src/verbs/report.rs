@@ -1,4 +1,6 @@
 //! `report`: collects a redacted support bundle for an ensemble.
+//! It has the list of four-letter words, their timeout, and the limits on each log's size.
+//! `archive` redacts and packs the entries, and `output` writes the file.
 
 mod archive;
 mod output;

@@ -1,4 +1,5 @@
 //! `restart`: restarts the servers one at a time, the leader last.
+//! `plan::rolling::restart` plans the rolling restart, and `workflow::change` runs it.
 
 use std::collections::BTreeSet;
 

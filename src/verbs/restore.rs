@@ -1,5 +1,6 @@
 //! `restore`: restores a backup to a new ensemble, over an existing one (`in_place`), or in part
-//! (`subtree`).
+//! (`subtree`). It has the flags and the default timeout, and chooses the mode;
+//! `backup::workflow::restore` does the work.
 //!
 //! For a new ensemble, it leaves the data on the first server's disk as `delete` would have, and
 //! `create` continues from there.

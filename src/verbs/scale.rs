@@ -1,4 +1,6 @@
 //! `scale`: changes the number of voters and observers by dynamic reconfiguration.
+//! It has the flags and the default timeout. `plan::members::scale` plans the steps, and
+//! `workflow::scale` runs them.
 
 use std::time::Duration;
 

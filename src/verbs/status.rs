@@ -1,4 +1,6 @@
-//! `status`: assesses and prints the health of one or all ensembles.
+//! `status`: prints the health of one or all ensembles. It has the flags, the interval of `--watch`
+//! and the default timeout of `--wait`. `health` assesses them, and `view::status` and
+//! `view::status_list` render the output.
 
 mod wait;
 

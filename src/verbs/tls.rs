@@ -1,4 +1,6 @@
 //! `tls`: shows and rotates an ensemble's certificates, and issues certificates for its clients.
+//! It runs `tls status`, which `security::view::tls_status` renders. `rotate` and `client` have the
+//! other subcommands.
 
 mod client;
 mod client_renewal;

@@ -1,4 +1,6 @@
 //! `top`: shows the current load of an ensemble by server, client or top-level znode.
+//! It has the flags and the default interval. `meter` takes the samples, `interactive` handles the
+//! keys, and `tools::view::top` builds the table.
 
 mod interactive;
 mod meter;

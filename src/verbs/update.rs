@@ -1,5 +1,6 @@
 //! `update`: changes the desired state, applies the objects, and restarts the servers one at a
-//! time.
+//! time. It warns of unwise settings. The flags are in `args`, and `workflow::update` does the
+//! work.
 
 mod args;
 mod desired_state;

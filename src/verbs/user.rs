@@ -1,4 +1,6 @@
 //! `user`: manages the logins of an ensemble's clients, and the superuser's password.
+//! It has the subcommands, their flags and the default timeout. `security::workflow::user` and
+//! `security::workflow::superuser_rotation` do the work, and `security::view::users` has the table.
 
 use std::time::Duration;
 

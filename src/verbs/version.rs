@@ -1,4 +1,5 @@
 //! `version`: prints the versions of the plugin and the API server.
+//! `view::version` renders them.
 
 use clap::Args;
 use clap::ValueEnum;

@@ -1,4 +1,6 @@
 //! `znode`: reads and changes the znodes of a running ensemble.
+//! It has the subcommands, their permissions and their dispatch; their flags are in `args`.
+//! `znode::workflow` does the work, and `znode::view` renders the output.
 
 mod acl;
 mod args;

@@ -1,4 +1,4 @@
-//! Command-line arguments of `backup`.
+//! The flags and subcommands of `backup`, their help text, and the default timeout of its `diff`.
 
 use clap::ValueEnum;
 use std::num::NonZeroU32;

@@ -1,4 +1,5 @@
-//! `backup diff`: lists the znodes that differ between two backups.
+//! `backup diff`: lists the znodes that differ between two backups, or between a backup and a
+//! running ensemble. `archive::tree_diff` compares the trees.
 
 use std::time::Duration;
 

@@ -1,4 +1,6 @@
 //! `backup --schedule`: creates, updates or deletes the CronJob that takes backups.
+//! It asks before a schedule stops encrypting or loses settings, and has the dry run's timeout.
+//! `backup::workflow::schedule` assembles the objects.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! Checks a server's certificate as a client would: its dates, names and issuers.
+//! Checks a server's TLS certificate for `connection-string --verify` as a client would: its dates,
+//! names and issuers.
 
 use crate::ensemble::certificate::Certificate;
 use crate::ensemble::certificate::verification;

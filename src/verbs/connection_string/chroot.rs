@@ -1,4 +1,4 @@
-//! `--create-chroot`: creates the znodes of a chroot and reads them back.
+//! `connection-string --create-chroot`: creates the znodes of a chroot and reads them back.
 
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;

@@ -1,4 +1,4 @@
-//! Opens a session with a Service endpoint and diagnoses failures.
+//! Opens a session with a Service endpoint for `connection-string`, and diagnoses failures.
 
 use crate::cluster::Cluster;
 use crate::cluster::observe::third_party::mutual_tls_probe::probe_over_tls;

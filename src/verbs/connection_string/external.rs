@@ -1,4 +1,5 @@
-//! Resolves external addresses: those of the load balancer, or of the nodes that run servers.
+//! Resolves the external addresses for `connection-string`: those of the load balancer, or of the
+//! nodes that run servers. With `--wait`, it waits for a pending address.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;

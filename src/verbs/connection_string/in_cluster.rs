@@ -1,4 +1,5 @@
-//! Resolves in-cluster addresses: the client Service, or each server's own Service.
+//! Resolves the in-cluster addresses for `connection-string`: the client Service, or each server's
+//! own Service.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! Logs the sessions of `--verify` and `--create-chroot` in as the user of `--login`.
+//! Logs the sessions of `connection-string --verify` and `--create-chroot` in as the user of
+//! `--login`.
 
 use secrecy::ExposeSecret as _;
 

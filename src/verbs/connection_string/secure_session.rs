@@ -1,4 +1,4 @@
-//! Opens the sessions of `--verify` with the client's TLS settings and login.
+//! Opens the sessions of `connection-string --verify` with the client's TLS settings and login.
 
 use crate::cluster::Cluster;
 use crate::cluster::server::access::Access;

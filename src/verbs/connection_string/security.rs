@@ -1,5 +1,5 @@
-//! Chooses a client's TLS and login settings from the flags, the servers' settings and the
-//! schemes that the client supports.
+//! Chooses a client's TLS and login settings for `connection-string` from the flags, the servers'
+//! settings and the schemes that the client supports. It has the default directory of TLS files.
 
 use k8s_openapi::api::core::v1::Secret;
 use secrecy::SecretString;

@@ -1,5 +1,5 @@
-//! Says how to get the files that a client's settings refer to, and warns if the settings will
-//! not be enough.
+//! Prints the hints of `connection-string` on how to get the files that a client's TLS and login
+//! settings refer to, and warns if the settings will not be enough.
 
 use crate::engine::Context;
 use crate::ensemble::intent::security_settings::AuthScheme;

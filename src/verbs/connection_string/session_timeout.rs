@@ -1,4 +1,5 @@
-//! Says when the servers would shorten an application's default session timeout, which they do silently.
+//! Says in `connection-string` when the servers' `maxSessionTimeout` would shorten an application's
+//! default session timeout, which they do silently.
 
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;

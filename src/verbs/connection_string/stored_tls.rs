@@ -1,4 +1,5 @@
-//! Examines the TLS Secrets for `--verify`: those of the servers, and those that `tls client` wrote.
+//! Examines the TLS Secrets for `connection-string --verify`: those of the servers, and those that
+//! `tls client` wrote.
 
 use crate::cluster::observe::client_secrets::client_secrets;
 use crate::cluster::observe::client_secrets::secret_registry;

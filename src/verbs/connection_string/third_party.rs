@@ -1,4 +1,5 @@
-//! Resolves the Service, host names and pods of a third-party ensemble.
+//! Resolves the Service, host names and pods of a third-party ensemble for `connection-string`, and
+//! warns of standalone servers behind one address.
 
 use crate::engine::Context;
 use crate::ensemble::Observed;

@@ -1,4 +1,4 @@
-//! `--verify`: opens a session through every address.
+//! `connection-string --verify`: opens a session through every address, and prints each result.
 //!
 //! In-cluster addresses are tested by port-forward to their pods, and external ones by TCP from
 //! this machine.

@@ -1,5 +1,6 @@
-//! Deletes an ensemble's objects in order: the servers, the rest once the pods are gone, and the
-//! intent last. Includes objects that are created concurrently.
+//! Runs the stages of `delete` in order: the servers, the rest once the pods are gone, and the
+//! intent last. Includes objects that are created concurrently. It has the time limit for a
+//! restore's helper pod to go away.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;

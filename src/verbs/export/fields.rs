@@ -1,4 +1,4 @@
-//! Turns a desired state back into the fields of an ensemble file.
+//! Turns a desired state back into the fields of an ensemble file for `export`, omitting defaults.
 
 use serde_json::Map;
 use serde_json::Value;

@@ -1,4 +1,4 @@
-//! Merges several log streams by time, buffering one line of each.
+//! Merges the servers' streams by time for `logs`, buffering one line of each.
 
 use std::future::poll_fn;
 use std::task::Context;

@@ -1,4 +1,5 @@
-//! Streams one server's log. With `--follow`, it continues across container restarts and new pods.
+//! Streams one server's log for `logs`. With `--follow`, it continues across container restarts and
+//! new pods. It has the idle timeout and the backoff before a log is reopened.
 
 use std::cell::RefCell;
 use std::time::Duration;

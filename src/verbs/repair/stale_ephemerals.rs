@@ -1,4 +1,5 @@
-//! Finds the ephemeral znodes that a server has kept after their session ended.
+//! Finds and lists, for `repair --data`, the stale ephemeral znodes that a server has kept after
+//! their session ended.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

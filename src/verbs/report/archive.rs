@@ -1,4 +1,4 @@
-//! Builds a gzipped tar archive in memory, redacting secrets from every entry.
+//! Builds the gzipped tar archive of `report` in memory, redacting secrets from every entry.
 
 use std::io;
 

@@ -1,4 +1,5 @@
-//! `status --wait`: polls until an ensemble reaches a condition. Changes nothing.
+//! `status --wait`: polls until an ensemble is healthy, has a quorum or is in sync, and explains a
+//! timeout. Changes nothing.
 
 use std::cell::RefCell;
 use std::time::Duration;

@@ -1,4 +1,5 @@
 //! `tls client`: issues a client certificate into a directory or a Secret.
+//! It has the flags, and chooses the lifetime. `security::workflow::client_files` builds the files.
 
 use std::io::Write as _;
 use std::path::Path;

@@ -1,4 +1,6 @@
 //! `tls rotate`: replaces the servers' certificates, and optionally their CAs.
+//! It has the flags, the default timeout and the confirmation questions.
+//! `workflow::credentials::certificate_rotation` does the work.
 
 use std::time::Duration;
 

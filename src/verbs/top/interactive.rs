@@ -1,4 +1,5 @@
-//! The refreshing view of `top`: its keys, its sort order and its histories.
+//! The refreshing view of `top`: its keys and their help line, its sort order, and the length of
+//! each row's history.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

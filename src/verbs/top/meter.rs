@@ -1,4 +1,5 @@
-//! Samples all servers at an interval, and names the pods behind the clients' addresses.
+//! Samples all servers at an interval for `top`, and names the pods behind the clients' addresses.
+//! It has the timeout of a sample, the limits on pod lookups, and how long their names are cached.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

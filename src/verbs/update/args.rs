@@ -1,4 +1,4 @@
-//! The flags of `update`.
+//! The flags and the help text of `update`. The flags of the settings come from `flags::update`.
 
 use clap::Args;
 

@@ -1,4 +1,4 @@
-//! Computes the desired state of an update.
+//! Computes the desired state of `update` from the flags, or takes the previous one for `--undo`.
 
 use crate::engine::Context;
 use crate::engine::policy_detection::with_updated_policy_mode;

@@ -1,4 +1,5 @@
-//! `znode acl get` and `audit`: print ACLs and their problems.
+//! `znode acl get` and `audit`: print ACLs and their problems, which `znode::workflow::audit`
+//! finds.
 
 use crate::engine::plan_output::print_view;
 use crate::error::Error;

@@ -1,4 +1,5 @@
-//! The arguments and flags of the subcommands of `znode`.
+//! The arguments and flags of the subcommands of `znode`, with their help text and defaults, and
+//! the parsers of znode paths and TTLs.
 
 use std::ffi::OsString;
 use std::num::NonZeroU32;

@@ -1,4 +1,5 @@
-//! The subcommands that change znodes: passes their flags to the workflow, and prints the outcome.
+//! `znode create`, `set`, `edit`, `rm`, `cp` and `acl set`: pass their flags to `znode::workflow`,
+//! which changes the znodes, and print the outcome.
 
 use std::path::Path;
 

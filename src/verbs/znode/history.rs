@@ -1,4 +1,6 @@
-//! `znode history`: lists the logged changes in a subtree, and prints the command that undoes an incident.
+//! `znode history`: lists the logged changes in a subtree, and prints the command that undoes an
+//! incident. It limits the rows to fit the screen. `archive::server_logs` reads the transaction
+//! logs, and `znode::zookeeper::incidents` finds the incidents.
 
 use crate::archive::server_logs::ServerLogs;
 use crate::archive::server_logs::Start;

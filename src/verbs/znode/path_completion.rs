@@ -1,4 +1,4 @@
-//! Completes znode paths for the shell.
+//! Completes znode paths for the shell, with limits on the children that it lists and inspects.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,5 @@
-//! `znode quota`: prints quotas, and warns of those that have no effect.
+//! `znode quota`: prints, sets and removes quotas, and warns of those that have no effect.
+//! `znode::workflow::quotas` reads and writes them.
 
 use crate::cluster::server::admin_report::access_settings;
 use crate::engine::plan_output::print_view;

@@ -1,4 +1,5 @@
-//! `znode du`: prints the sizes in a subtree.
+//! `znode du`: prints the sizes in a subtree, which `znode::workflow::usage` measures. It has the
+//! default number of rows without `--top`.
 
 use crate::engine::plan_output::print_view;
 use crate::error::Error;

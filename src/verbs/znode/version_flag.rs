@@ -1,4 +1,5 @@
-//! Guards against a habit from zkCli, where `-v N` is the expected version and not the log level.
+//! Warns and asks if `znode` gets `-v N`, which in zkCli is the expected version and not the log
+//! level.
 
 use crate::error::Error;
 use crate::ui::Ui;
