@@ -1,4 +1,5 @@
-//! The command line: global flags, argument parsing and dispatch to the verbs.
+//! Runs a command line: connects to the cluster, runs the verb, and prints its error. `arguments`
+//! parses it, `global_flags` has the flags of every verb, and `complete` answers the shell.
 
 mod arguments;
 mod complete;

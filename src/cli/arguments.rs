@@ -1,4 +1,4 @@
-//! Parses the command line.
+//! Parses the command line, and assembles clap's definition of all verbs and flags.
 
 use std::ffi::OsString;
 

@@ -1,4 +1,5 @@
-//! Gives every verb and subcommand the flags and spellings that they have in common.
+//! Gives every verb and subcommand the flags and spellings that they have in common:
+//! `--no-headers`, and the table of aliases such as `ls` for `list`.
 
 use std::any::TypeId;
 

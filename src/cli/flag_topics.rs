@@ -1,4 +1,5 @@
-//! Says which flags of a verb are the common ones, and groups the others by topic.
+//! Lists the common flags that `-h` shows for each verb, and the headings under which `--help`
+//! groups the others by topic.
 
 use clap::Arg;
 use clap::Command;

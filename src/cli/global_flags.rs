@@ -1,4 +1,5 @@
-//! The global flags and their conversion to connection settings.
+//! The global flags, such as `--namespace`, `--context` and `--request-timeout`, with their
+//! defaults and their conversion to connection settings.
 
 use std::ffi::OsString;
 use std::path::PathBuf;

@@ -1,4 +1,5 @@
-//! Adapts clap's help output to kubectl's conventions.
+//! Adapts clap's help output to kubectl's conventions. It has the headings of the verb list, the
+//! top-level examples, the limit on examples in `-h`, and the output of `options`.
 
 use std::any::TypeId;
 use std::num::NonZeroU32;

@@ -1,4 +1,5 @@
-//! Recognises command lines that follow the syntax of another tool, and builds the one that was meant.
+//! Recognises command lines that follow the syntax of another tool, and builds the hint with the
+//! one that was meant. It has the table of other tools' names for the plugin's flags.
 
 use std::ffi::OsString;
 

@@ -1,4 +1,5 @@
-//! Translates clap's errors into the wording of kubectl (cobra and pflag).
+//! Translates clap's usage errors into the wording of kubectl (cobra and pflag). It adds hints for
+//! a misspelt or unknown verb or flag, and has the table of other tools' names for the verbs.
 
 use std::error::Error as _;
 use std::ffi::OsString;

@@ -1,5 +1,5 @@
 //! Looks up completion candidates in the kubeconfig and the cluster. A failed lookup silently
-//! yields no candidates.
+//! yields no candidates. The search for third-party ensembles has its own timeout.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Maps each argument of each verb to its possible values, or to a source for them.
+//! Maps each argument of each verb to the values that tab completion offers, or to their source.
 
 use clap::Arg;
 use clap::ValueHint;
