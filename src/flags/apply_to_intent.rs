@@ -1,4 +1,5 @@
-//! Applies flags to an intent. Omitted flags change nothing.
+//! Applies the flags of `create` and `update` to an intent (the desired state), including
+//! `--unset`, and validates the result, such as a smaller disk. Omitted flags change nothing.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::harmful_settings;

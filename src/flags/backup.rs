@@ -1,4 +1,5 @@
-//! The flags of the verbs that read or write a backup.
+//! The flags of the verbs that read or write a backup, such as `--s3-endpoint`, `--decrypt-with`,
+//! `--allow-inexact` and `--confirm`, and the parser of a moment in the past.
 
 use std::path::PathBuf;
 

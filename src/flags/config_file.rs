@@ -1,5 +1,5 @@
 //! Reads `zoo.cfg` settings from `--config-file`, and reports all problems at once with their line
-//! numbers.
+//! numbers, up to a limit on their number and length.
 
 use std::collections::BTreeMap;
 use std::path::Path;

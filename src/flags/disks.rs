@@ -1,4 +1,4 @@
-//! The flags with which `update` and `diff` ask for new disks.
+//! `--replace-disks` and `--storage-class`, with which `update` and `diff` ask for new disks.
 
 use clap::Args;
 

@@ -1,4 +1,4 @@
-//! The `--dry-run` flag.
+//! The `--dry-run` flag, and the `-o` flag of the verbs that report the steps of a change.
 
 use crate::ui::Format;
 

@@ -1,4 +1,5 @@
-//! The rules for a client Service that gets an address outside the cluster.
+//! Refuses a new LoadBalancer or NodePort client Service unless the flags name its clients, as
+//! `--allow-from` does, and chooses the default of its `externalTrafficPolicy`.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::service::ServiceType;

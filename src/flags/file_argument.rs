@@ -1,4 +1,4 @@
-//! Reads files that are named by flags. `-` means standard input.
+//! Reads files that are named by flags, up to a size limit. `-` means standard input.
 
 use std::fs::File;
 use std::io;

@@ -1,4 +1,5 @@
-//! Reads the `--pod-template` file in the way that kubectl reads manifests.
+//! Reads the `--pod-template` file in the way that kubectl reads manifests, and lists its problems
+//! up to a limit. It has the lists of metadata and labels to drop from a pasted Pod or workload.
 
 use std::path::Path;
 

@@ -1,4 +1,5 @@
-//! Checks the settings for TLS and authentication, and the names of users.
+//! Refuses TLS and SASL settings that contradict each other, `--config` or `--jvm-flags`, and
+//! validates the names of users.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::certificate::TrustDomain;

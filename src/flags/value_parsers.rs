@@ -1,4 +1,5 @@
-//! Parsers and validators for flag values.
+//! Parses and validates flag values, such as ensemble names, namespaces and images. It has the
+//! minimum supported ZooKeeper version.
 
 use std::num::NonZeroU32;
 use std::time::Duration;
