@@ -1,4 +1,5 @@
-//! The output that describes a backup: its manifest, and the last scheduled backup.
+//! The output that describes a backup: its manifest with the largest znodes and subtrees, and the
+//! line on the last scheduled backup in `status`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! The output of `check`: the result of every rule.
+//! The output of `check`: the result of every rule under its group's heading, the totals and the
+//! table's columns. It folds groups that pass, and limits how many unknown checks are named.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! The root cause of an incident and the next step.
+//! Renders the root cause of an incident and the next step: the `cause:`, `next:` and `otherwise:`
+//! lines of `status` and `check`, and their JSON fields.
 
 use schemars::JsonSchema;
 use serde::Serialize;

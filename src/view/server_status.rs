@@ -1,4 +1,5 @@
-//! One server in `status`.
+//! One server in `status`: its JSON fields, and the cells of its row, such as its state and uptime.
+//! The column headers are in `status`.
 
 use jiff::SignedDuration;
 use schemars::JsonSchema;

@@ -1,4 +1,5 @@
-//! `status NAME`: one ensemble with its servers and findings.
+//! The output of `status NAME`: one ensemble with its verdict, notes and findings, and the column
+//! headers of the table of servers. `server_status` fills the rows.
 
 use schemars::JsonSchema;
 use serde::Serialize;

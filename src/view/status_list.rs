@@ -1,4 +1,5 @@
-//! `status` without a name: a row per ensemble.
+//! The output of `status` without a name: the columns of a row per ensemble, and the mark on the
+//! verdict of one that has findings.
 
 use jiff::SignedDuration;
 use schemars::JsonSchema;

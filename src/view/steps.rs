@@ -1,4 +1,5 @@
-//! The output of mutating verbs: the planned or performed steps.
+//! The output of mutating verbs and their `--dry-run`: the planned or performed steps, with the
+//! names of their actions in JSON and the table's columns.
 
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -1,4 +1,5 @@
 //! A znode and the sizes in its subtree, as `backup show` and `znode du` print them.
+//! It has the columns, and the thresholds for showing a large znode or a high sequence counter.
 
 use std::cmp::Reverse;
 
