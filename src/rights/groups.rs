@@ -1,4 +1,5 @@
-//! The groups of permissions that several verbs share, and the macro that joins them.
+//! The groups of RBAC permissions that several verbs share, such as those to probe servers, hold
+//! the change lease and restart pods, and the macro that joins them.
 
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;

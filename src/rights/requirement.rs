@@ -1,4 +1,5 @@
-//! A permission that a verb needs, its purpose, and the effect of a denial.
+//! An RBAC permission that a verb needs, its purpose, and the effect of a denial. It also has
+//! single permissions and reasons that verbs share, and the list of those for assessing health.
 
 pub(crate) const STATEFUL_SETS: &str = "statefulsets.apps";
 pub(crate) const BUDGETS: &str = "poddisruptionbudgets.policy";
