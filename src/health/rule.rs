@@ -2,6 +2,7 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::Fact;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::text::Text;
@@ -104,6 +105,22 @@ impl Source {
             Self::Backups => Some("cronjobs.batch"),
             Self::Settled => None,
         }
+    }
+
+    /// Explains why the single object behind this input could not be read, if it could not.
+    pub(crate) fn unread_object(self, seen: &Observed) -> Option<String> {
+        let (kind, name, resource) = match self {
+            Self::Identity if seen.inspection.identity == Fact::Unknown => {
+                ("Secret", seen.name.identity(), "secrets")
+            }
+            Self::Backups if seen.inspection.backups == Fact::Unknown => {
+                ("CronJob", seen.name.backup_job(), "cronjobs")
+            }
+            _ => return None,
+        };
+        Some(format!(
+            "{kind} {name} could not be looked at (get {resource})"
+        ))
     }
 
     /// Returns whether this input exists only for ensembles that the plugin manages.

@@ -207,19 +207,7 @@ pub(super) fn unavailable_reason(source: Source, seen: &Observed) -> Option<Stri
         Source::Settled if !is_settled(seen) => {
             Some("the ensemble is not complete, or is being changed".to_owned())
         }
-        Source::Identity if seen.inspection.identity == Fact::Unknown => {
-            let name = seen.name.identity();
-            Some(format!(
-                "Secret {name} could not be looked at (get secrets)"
-            ))
-        }
-        Source::Backups if seen.inspection.backups == Fact::Unknown => {
-            let name = seen.name.backup_job();
-            Some(format!(
-                "CronJob {name} could not be looked at (get cronjobs)"
-            ))
-        }
-        _ => None,
+        _ => source.unread_object(seen),
     }
 }
 
@@ -348,6 +336,22 @@ mod tests {
         }
         let lost = "servers 1, 2 and 3 did not serve";
         assert_eq!(of("unsynced", &seen), Outcome::Unknown(lost.to_owned()));
+    }
+
+    #[test]
+    fn a_rule_is_unknown_if_the_fact_that_makes_it_apply_is() {
+        let ids = ["open-user-znodes", "backup-access"];
+        let mut seen = complete_observation();
+        assert!(review(&seen).iter().all(|it| !ids.contains(&it.rule.id)));
+        (seen.inspection.identity, seen.inspection.backups) = (Fact::Unknown, Fact::Unknown);
+        let reasons = [
+            "Secret zk-identity could not be looked at (get secrets)",
+            "CronJob zk-backup could not be looked at (get cronjobs)",
+        ];
+        assert_eq!(
+            ids.map(|id| of(id, &seen)),
+            reasons.map(|it| Outcome::Unknown(it.to_owned()))
+        );
     }
 
     #[test]

@@ -69,8 +69,14 @@ pub(crate) const BACKUP_ACCESS: Rule = Rule {
 };
 
 pub(super) const PRECONDITIONS: Preconditions = Preconditions {
-    applies: |_, seen| schedule_access(seen).is_some(),
-    unknown_reason: |_, seen| schedule_access(seen)?.unknown.clone(),
+    applies: |_, seen| {
+        schedule_access(seen).is_some()
+            || seen.is_managed() && seen.inspection.backups == Fact::Unknown
+    },
+    unknown_reason: |_, seen| match schedule_access(seen) {
+        Some(access) => access.unknown.clone(),
+        None => Source::Backups.unread_object(seen),
+    },
 };
 
 fn schedule_access(seen: &Observed) -> Option<&ScheduleAccess> {

@@ -76,10 +76,15 @@ pub(super) const OPEN_USER_ZNODES: Rule = Rule {
 };
 
 pub(super) const USER_PRECONDITIONS: Preconditions = Preconditions {
-    applies: |_, seen| seen.inspection.open_user_znodes.is_some(),
-    unknown_reason: |_, seen| {
-        let is_complete = seen.inspection.open_user_znodes.as_ref()?.is_complete;
-        (!is_complete).then(|| "not all of them were read; `znode acl audit` reads all".to_owned())
+    // Only the identity tells whether there are users.
+    applies: |_, seen| {
+        seen.inspection.open_user_znodes.is_some()
+            || seen.is_managed() && seen.inspection.identity == Fact::Unknown
+    },
+    unknown_reason: |_, seen| match &seen.inspection.open_user_znodes {
+        Some(found) if found.is_complete => None,
+        Some(_) => Some("not all of them were read; `znode acl audit` reads all".to_owned()),
+        None => Source::Identity.unread_object(seen),
     },
 };
 
