@@ -293,7 +293,7 @@ async fn inspect(
     add_stalled(cluster, all).await;
     // In a list, the digests would cost another connection to every follower.
     let is_single = all.len() == 1;
-    let each = |seen| Box::pin(add_server_details(cluster, seen, depth, tls, is_single));
+    let each = |seen| Box::pin(add_server_details(context, seen, depth, tls, is_single));
     futures::stream::iter(all.iter_mut())
         .for_each_concurrent(CONCURRENCY, each)
         .await;
@@ -319,7 +319,6 @@ async fn inspect(
             Box::pin(add_leftovers(cluster, seen)).await;
         }
         if depth >= Depth::Diagnostics {
-            Box::pin(add_diagnostics(context, seen)).await;
             Box::pin(add_schedule_access(cluster, seen)).await;
             if !seen.is_managed() {
                 Box::pin(add_data_directories(cluster, seen)).await;
@@ -352,14 +351,15 @@ async fn inspect(
     }
 }
 
-/// Adds the logins, data and certificates of one ensemble's servers.
+/// Adds the logins, data, certificates and diagnostics of one ensemble's servers.
 async fn add_server_details(
-    cluster: &Cluster,
+    context: &Context<'_>,
     seen: &mut Observed,
     depth: Depth,
     tls: Option<&PrefetchedTls>,
     is_single: bool,
 ) {
+    let cluster = context.cluster;
     let logins = if depth < Depth::Diagnostics {
         Logins::InDoubt
     } else {
@@ -385,24 +385,28 @@ async fn add_server_details(
     seen.inspection.rejections = rejections;
     seen.inspection.stalled_learners = Fact::Known(stalled);
     seen.inspection.data = Fact::Known(data);
-    // A list of many ensembles does not read the Secrets of those whose certificates never expire.
     let is_thorough = depth >= Depth::Diagnostics;
-    let is_wanted = is_single
-        || is_thorough
-        || seen
-            .ensemble()
-            .is_some_and(|it| it.security.has_client_credentials());
-    let state = is_wanted.then(|| Box::pin(security_state(cluster, seen, is_thorough, tls)));
-    let state = OptionFuture::from(state).await.flatten();
+    // A list of many ensembles does not read the Secrets of those whose certificates never expire.
+    let can_expire = seen
+        .ensemble()
+        .is_some_and(|it| it.security.has_client_credentials());
+    let state = if is_thorough {
+        // These come last, because their connections would show in the data and in the logs.
+        let basic = seen.clone();
+        let (state, ()) = join!(
+            Box::pin(security_state(cluster, &basic, true, tls)),
+            Box::pin(add_diagnostics(context, seen))
+        );
+        state
+    } else if is_single || can_expire {
+        Box::pin(security_state(cluster, seen, false, tls)).await
+    } else {
+        None
+    };
     if state.is_some() {
         seen.inspection.security = state;
     }
     if depth >= Depth::Status {
-        Box::pin(add_rejected_secrets(
-            cluster,
-            seen,
-            depth >= Depth::Diagnostics,
-        ))
-        .await;
+        Box::pin(add_rejected_secrets(cluster, seen, is_thorough)).await;
     }
 }

@@ -22,12 +22,12 @@ fn reading_commands_keep_their_number() {
     tls status NAME: 17
     user list NAME: 14
     status NAME: 7
-    check NAME: 21
+    check NAME: 18
     logs NAME: 2
     top NAME: 7
     connection-string NAME --chroot PATH: 1
     exec NAME ruok: 3
-    report NAME -o /dev/null: 41
+    report NAME -o /dev/null: 38
     export NAME: 8
     diff NAME: 8
     monitoring NAME: 3
