@@ -236,7 +236,8 @@ async fn an_undo_that_a_restore_has_followed_does_not_report_success() {
         world.api.reset();
     }
     alone.zk(undo).await.succeeded();
-    let (next, stall) = (changes(&alone)[0] + 2, Duration::from_secs(28));
+    // The first change preempts the restore, and the second hands over to `create`.
+    let (next, stall) = (changes(&alone)[1] + 2, Duration::from_secs(28));
     world.api.fault(Trigger::At(next), ApiFault::Slow(stall));
     let others = async {
         tokio::time::sleep(Duration::from_secs(1)).await;

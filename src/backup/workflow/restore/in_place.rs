@@ -1,6 +1,7 @@
 //! Replaces an existing ensemble's data with a backup or the newest surviving disk, and starts
 //! its servers again.
 
+use std::cell::Cell;
 use std::time::Duration;
 
 use crate::backup::cluster::in_place_objects::restore_objects;
@@ -440,32 +441,36 @@ impl InPlaceRestore<'_> {
             let text = format!("cannot undo a restore of ensemble {name}: {why}");
             Error::new(Kind::Refused, text).hint(hint)
         })?;
-        if self.report.is_dry_run() {
-            self.report.record([RestoreStep::StartWithOldData]);
-            return Ok(Exit::Success);
-        }
-        // Pin the UUID, because another restore may finish before the servers are started.
-        let state = restore_objects(context.cluster, name)
-            .await?
-            .restore_state();
-        let old = state.uuid();
-        if let Some((id, _)) = state.disks.iter().find(|(_, it)| it.going) {
-            let question = format!(
-                "The claim of server {id} is being deleted. Unless its volume is retained, ITS \
-                 DATA WILL BE LOST with the helper pod. Undo the restore of ensemble {name}?"
-            );
-            context.confirm(&question, "changed")?;
-        }
-        let lease = ChangeLease::new(context, name, change.clone(), true);
-        if helper_pod(context.cluster, name).await?.is_some() {
+        let old_uuid = Cell::new(None);
+        let prepare = async {
+            let objects = restore_objects(context.cluster, name).await?;
+            let state = objects.restore_state();
+            // Pin the UUID, because another restore may finish before the servers are started.
+            old_uuid.set(state.uuid());
+            if let Some((id, _)) = state.disks.iter().find(|(_, it)| it.going) {
+                let question = format!(
+                    "The claim of server {id} is being deleted. Unless its volume is retained, ITS \
+                     DATA WILL BE LOST with the helper pod. Undo the restore of ensemble {name}?"
+                );
+                context.confirm(&question, "changed")?;
+            }
             // The restore may still be running. Preempt its lease before deleting its pod.
+            let lease = ChangeLease::new(context, name, change.clone(), true);
             lease.reannounce(lease.change()).await?;
-            self.disk_helper(&seen, &lease)?
-                .delete_pod_and_wait()
-                .await?;
-        }
-        hand_over_to_create(&lease).await?;
-        self.start(old, RestoreStep::StartWithOldData).await
+            Ok(Ready::Held(lease.into()))
+        };
+        let perform = async |lease: &ChangeLease<'_>| {
+            if helper_pod(context.cluster, name).await?.is_some() {
+                let helper = self.disk_helper(&seen, lease)?;
+                helper.delete_pod_and_wait().await?;
+            }
+            hand_over_to_create(lease).await
+        };
+        // `start` records the only step, also in a dry run.
+        let (is_dry_run, show) = (self.report.is_dry_run(), async { Ok(()) });
+        change::run(is_dry_run, show, prepare, perform, Release::ByWork).await?;
+        self.start(old_uuid.take(), RestoreStep::StartWithOldData)
+            .await
     }
 
     fn disk_helper<'a>(
