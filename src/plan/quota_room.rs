@@ -134,9 +134,13 @@ pub(crate) fn parse_rejection(message: &str) -> Option<(Usage, Vec<Limit>)> {
     Some((usage.collect(), limits.collect()))
 }
 
-/// A pod counts with its containers and sidecars, or with its largest init container if that is more.
 pub(crate) fn pod_usage(pod: &Pod) -> Usage {
-    let spec = pod.spec.clone().unwrap_or_default();
+    spec_usage(&pod.spec.clone().unwrap_or_default())
+}
+
+/// A pod counts with its containers and sidecars, or with its largest init container if that is more.
+/// The scheduler adds up a pod's requests in the same way.
+pub(crate) fn spec_usage(spec: &PodSpec) -> Usage {
     let (mut usage, mut of_init) = (one_of("pods"), Vec::new());
     for container in spec.init_containers.iter().flatten() {
         let mut sum = usage.clone();
@@ -162,7 +166,7 @@ pub(crate) fn pod_usage(pod: &Pod) -> Usage {
             &amount.0,
         );
     }
-    add_scopes(&mut usage, &spec);
+    add_scopes(&mut usage, spec);
     usage
 }
 
@@ -234,7 +238,7 @@ fn add(usage: &mut Usage, prefixes: &[&str], resource: &str, amount: &str) {
     }
 }
 
-fn millis(amount: &str) -> Option<i128> {
+pub(crate) fn millis(amount: &str) -> Option<i128> {
     match amount {
         "0" => Some(0),
         text => Some(text.parse::<Quantity>().ok()?.millis()),

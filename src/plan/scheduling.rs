@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::Node;
 use k8s_openapi::api::core::v1::NodeSelector;
 use k8s_openapi::api::core::v1::NodeSelectorRequirement;
@@ -14,11 +13,12 @@ use k8s_openapi::api::core::v1::ResourceRequirements;
 use k8s_openapi::api::core::v1::Taint;
 
 use crate::ensemble::Ensemble;
-use crate::ensemble::Quantity;
 use crate::ensemble::intent::placement::ZONE;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
 use crate::manifest;
+use crate::plan::quota_room::millis;
+use crate::plan::quota_room::spec_usage;
 use crate::text::Text;
 use crate::text::text;
 
@@ -92,7 +92,7 @@ fn fits(pod: &PodSpec, node: &Node) -> bool {
     let allocatable = node.status.as_ref().and_then(|it| it.allocatable.as_ref());
     RESOURCES.into_iter().all(|resource| {
         let total = allocatable.and_then(|it| it.get(resource));
-        total.is_none_or(|it| pod_request(pod, resource) <= millis(&it.0))
+        total.is_none_or(|it| pod_request(pod, resource) <= millis(&it.0).unwrap_or(0))
     })
 }
 
@@ -171,27 +171,15 @@ pub(crate) fn can_mount(volume: &PersistentVolume, node: &Node) -> bool {
         && zones.is_none_or(|(all, zone)| all.split("__").any(|it| it == zone))
 }
 
-/// Sidecars run beside the other containers, and other init containers before them.
+/// Returns what the containers request together, or what the pod itself does if that is more.
 fn pod_request(pod: &PodSpec, resource: &str) -> i128 {
-    if resource == "pods" {
-        return 1000;
-    }
-    let of = |it: &Container| request(it.resources.as_ref(), resource);
-    let init = pod.init_containers.iter().flatten();
-    let sidecars = init.clone().filter(|it| it.restart_policy.is_some());
-    let running: i128 = pod.containers.iter().chain(sidecars).map(of).sum();
-    init.map(of)
-        .fold(running, Ord::max)
-        .max(request(pod.resources.as_ref(), resource))
+    let of_containers = spec_usage(pod).remove(resource).unwrap_or(0);
+    of_containers.max(request(pod.resources.as_ref(), resource))
 }
 
 pub(crate) fn request(resources: Option<&ResourceRequirements>, resource: &str) -> i128 {
     let quantity = resources.and_then(|it| it.requests.as_ref()?.get(resource));
-    quantity.map_or(0, |it| millis(&it.0))
-}
-
-fn millis(quantity: &str) -> i128 {
-    quantity.parse().map_or(0, |it: Quantity| it.millis())
+    quantity.and_then(|it| millis(&it.0)).unwrap_or(0)
 }
 
 /// The only field that a term can select is the node's name. An empty term selects nothing.
@@ -261,6 +249,24 @@ mod tests {
         assert!(cpu("1900m") && !cpu("2"));
         node["spec"] = json!({"unschedulable": true});
         assert!(!takes(&node, |_| ()));
+    }
+
+    #[test]
+    fn a_sidecar_runs_beside_a_later_init_container() {
+        let cpu = |amount| json!({"requests": {"cpu": amount}});
+        let pod = json!({
+            "initContainers": [
+                {"name": "sidecar", "restartPolicy": "Always", "resources": cpu("1")},
+                {"name": "init", "resources": cpu("3")},
+            ],
+            "containers": [{"name": "server", "resources": cpu("1")}],
+        });
+        let pod: PodSpec = serde_json::from_value(pod).unwrap();
+        let fits_cores = |cores: &str| {
+            let node = json!({"status": {"allocatable": {"cpu": cores, "pods": "1"}}});
+            fits(&pod, &serde_json::from_value(node).unwrap())
+        };
+        assert!(fits_cores("4") && !fits_cores("3"));
     }
 
     #[test]
