@@ -80,7 +80,8 @@ const CLIENT_RETRY_DELAY: Duration = Duration::from_secs(2);
 /// The maximum age of an observation on which a reconfig is based. It is shorter than the time for
 /// which the member list must be stable before a server is stopped, so by then any reconfig decided
 /// by another run has completed or been abandoned.
-const MAX_OBSERVATION_AGE: Duration = Duration::from_secs(PERSIST_DELAY.unsigned_abs() - 1);
+pub(crate) const MAX_OBSERVATION_AGE: Duration =
+    Duration::from_secs(PERSIST_DELAY.unsigned_abs() - 1);
 
 /// Returns the progress of an update for each real observation, or an error that ends the run.
 pub(crate) type Track<'a> = &'a dyn Fn(&Observed, &Run) -> Result<Option<UpdateProgress>, Error>;

@@ -3,7 +3,6 @@
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use tokio::time::Instant;
 
@@ -29,6 +28,7 @@ use crate::cluster::observe::watch::watch_pods;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::cluster::server::running_config::has_vote_on_disk;
 use crate::engine::Context;
+use crate::engine::driver::MAX_OBSERVATION_AGE;
 use crate::engine::driver::control_loop::Decision;
 use crate::engine::driver::control_loop::Reconciler;
 use crate::engine::driver::control_loop::reconcile;
@@ -57,9 +57,6 @@ use crate::plan::step::Step;
 use crate::poll::Pace;
 use crate::ui::Progress;
 use crate::workflow::temporary_pod::TemporaryPod;
-
-/// The age above which an observation is too old to base a reconfiguration on.
-const MAX_OBSERVATION_AGE: Duration = Duration::from_secs(9);
 
 /// How often a run stops the same old servers before it concludes that something keeps starting them.
 const MAX_STOPS: usize = 3;
