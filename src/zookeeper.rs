@@ -7,7 +7,7 @@
 //! 3. [`error`]: error codes and session errors.
 //! 4. [`session`]: a client session; `walk`: reading a subtree with it.
 //! 5. [`four_letter`]: four-letter words and their responses.
-//! 6. [`http`], [`admin`]: AdminServer commands.
+//! 6. [`admin`]: AdminServer commands.
 //! 7. `snapshot`: snapshots, transaction logs and the observer protocol.
 //!
 //! The caller chooses the server, opens the stream and acts on the response.

@@ -11,7 +11,7 @@ use crate::ui::Ui;
 use crate::ui::UiError;
 use crate::ui::terminal::escape;
 
-/// Prints the same text as `value::json` returns.
+/// Prints the same text as `serialize::json` returns.
 pub(crate) fn json(ui: &Ui, value: &impl Serialize) -> Result<(), UiError> {
     let mut output = BufWriter::with_capacity(64 << 10, Escaped(ui));
     let mut serializer =

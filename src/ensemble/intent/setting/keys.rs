@@ -77,7 +77,8 @@ pub(super) const ENFORCED: &[(&str, &[&str])] = &[
     ("standaloneEnabled", &["false"]),
 ];
 
-/// Settings of a new ensemble that a user may change.
+/// The settings that a user may change. `recommended`, `protection` and `safeguards` replace some of
+/// these values for a new ensemble.
 pub(crate) const DEFAULTS: &[(&str, &str)] = &[
     (
         "4lw.commands.whitelist",
