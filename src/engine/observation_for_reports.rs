@@ -391,7 +391,7 @@ async fn add_server_details(
         .ensemble()
         .is_some_and(|it| it.security.has_client_credentials());
     let state = if is_thorough {
-        // These come last, because their connections would show in the data and in the logs.
+        // Their connections would disturb the comparison of the data and the search for rejections.
         let basic = seen.clone();
         let (state, ()) = join!(
             Box::pin(security_state(cluster, &basic, true, tls)),

@@ -139,7 +139,7 @@ pub(crate) fn pod_usage(pod: &Pod) -> Usage {
 }
 
 /// A pod counts with its containers and sidecars, or with its largest init container if that is more.
-/// The scheduler adds up a pod's requests in the same way.
+/// Its overhead comes on top. The scheduler adds up the containers' requests in the same way.
 pub(crate) fn spec_usage(spec: &PodSpec) -> Usage {
     let (mut usage, mut of_init) = (one_of("pods"), Vec::new());
     for container in spec.init_containers.iter().flatten() {

@@ -1,4 +1,4 @@
-//! Rules for the PodDisruptionBudgets that select the ensemble's pods, and so decide whether a
+//! Rules for the disruption budgets that select the ensemble's pods, and so decide whether a
 //! drain is unsafe or blocked: `no-budget`, `low-budget` and `high-budget`.
 
 use std::slice;

@@ -1,5 +1,5 @@
 //! Replaces an existing ensemble's data with a backup or the newest surviving disk, and starts
-//! its servers again.
+//! its servers again. It also runs `restore --undo`. The prompt of a restore is in `preflight`.
 
 use std::cell::Cell;
 use std::time::Duration;
