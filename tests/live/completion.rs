@@ -117,7 +117,7 @@ const SITUATIONS: &[(&str, &str)] = &[
     ),
     ("create x --anti-affinity=r", "required :4"),
     ("create x --dry-run=c", "client :4"),
-    ("create x --dry-run --st", "--storage-class --storage :4"),
+    ("create x --dry-run --st", "--storage --storage-class :4"),
     ("create x --config-file ", ":0"),
     ("status --kubeconfig ", ":0"),
     ("status --context ", "testbed :4"),
