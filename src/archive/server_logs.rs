@@ -1,6 +1,6 @@
-//! Finds the servers that are in sync, and downloads the snapshots and transaction logs of one.
-//! It serves `znode history` and `backup --before`, and holds their RBAC permissions, the timeout
-//! for a stalled download and the limit on its files.
+//! Finds the servers that are in sync, and downloads the snapshots and transaction logs of one. It
+//! serves `znode history`, `backup --before` and `restore --transactions`, and holds their RBAC
+//! permissions, the timeout for a stalled download and the limit on its files.
 
 use jiff::SignedDuration;
 use jiff::Timestamp;

@@ -1,5 +1,6 @@
-//! The global flags, such as `--namespace`, `--context` and `--request-timeout`, with their
-//! defaults and their conversion to connection settings.
+//! The global flags, such as `--namespace`, `--context` and `--request-timeout`, and their
+//! conversion to connection settings. The default request timeout is in
+//! `cluster::api_client::request_retry`.
 
 use std::ffi::OsString;
 use std::path::PathBuf;

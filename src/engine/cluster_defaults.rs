@@ -1,5 +1,5 @@
-//! Applies cluster-specific defaults to a new ensemble: network policy, CPU request and user id.
-//! An existing ensemble of the same name supplies the settings that are omitted.
+//! Applies cluster-specific defaults to a new ensemble: network policy, CPU request and user id. An
+//! existing ensemble of the same name keeps its own values for the flags in `OmittedFlags`.
 
 use crate::cluster::Fault;
 use crate::cluster::observe::minimal_pod_observation;

@@ -1,6 +1,6 @@
-//! Performs one step of a plan, such as deleting a pod with its grace period. An unknown outcome is
-//! reported to the driver, which observes again.
-//! Other steps evict a pod, grow or delete a disk, and build the member list for a reconfig.
+//! Performs one step of a plan, such as evicting a pod, growing or deleting a disk, or changing the
+//! member list. An unknown outcome is reported to the driver, which observes again. It holds the
+//! grace period for deleting the pod of a server that is down.
 
 pub(crate) mod reconfig_and_write_barrier;
 

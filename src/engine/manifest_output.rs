@@ -1,5 +1,5 @@
 //! Renders an ensemble's objects as YAML or JSON manifests, the input for `kubectl apply -f -`.
-//! `create`, `backup schedule`, `monitoring` and `rbac` print their manifests through it.
+//! `create`, `backup --schedule`, `monitoring` and `rbac` print their manifests through it.
 
 use k8s_openapi::api::core::v1::Secret;
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! Parses JSON log lines in the Logback, Log4j and ECS layouts.
+//! Parses JSON log lines in the Logback, Log4j and ECS layouts, and lists the level's field names.
 
 use serde_json::Value;
 

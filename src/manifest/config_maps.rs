@@ -1,5 +1,6 @@
-//! Builds the ConfigMaps of the desired state (intent), the servers' configuration and the seal.
-//! It renders `zoo.cfg`, embeds the start scripts and `logback.xml`, and hashes them for the name.
+//! Builds the ConfigMaps of the desired state (intent), the servers' configuration and the seal. It
+//! renders `zoo.cfg`, embeds the start scripts and `logback.xml`, and names the configuration's
+//! ConfigMap after their hash.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

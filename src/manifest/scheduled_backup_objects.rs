@@ -1,6 +1,6 @@
 //! Builds the objects for scheduled backups: a CronJob, its ServiceAccount, and the ConfigMap that
 //! records the last backup. It holds the jobs' deadline, retry limit and concurrency policy, and
-//! their CPU request and memory request and limit.
+//! their CPU and memory resources.
 
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::PodTemplateSpec;

@@ -1,5 +1,5 @@
 //! Decides which namespace and connection flags a suggested command gets, including Helm's names
-//! for them, and holds whether messages name a setting as a flag, a file's field or a chart value.
+//! for them, and records how messages name a setting: as a flag, a file's field or a chart value.
 
 /// The form in which the running verb received its settings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

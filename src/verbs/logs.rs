@@ -1,5 +1,6 @@
-//! `logs`: prints the servers' logs, filtered by level and pattern. It has the time for which
-//! `--follow` holds a line back. `server_stream` reads each log, and `merge` orders the lines.
+//! `logs`: prints the servers' logs, merged by time and filtered by level and pattern. It has the
+//! delay by which `--follow` holds a line back to keep that order. `server_stream` reads each log,
+//! and `merge` orders the lines.
 
 mod merge;
 mod server_stream;

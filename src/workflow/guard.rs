@@ -1,7 +1,8 @@
 //! Gathers the evidence for `plan::guard`, and acts on its review. It examines the data and the
 //! clients only if a change takes something away, and the findings only if it touches a server.
 //! `served_data`, `connected_clients`, `network` and `findings` observe, and `verdict` words the
-//! review's refusals. This file has the time for which an examination clears a restart.
+//! review's refusals. This file has the time for which an examination of the data stays valid for a
+//! restart.
 
 mod connected_clients;
 mod election;

@@ -1,4 +1,4 @@
-//! Saves the tree of one server as a backup, before `repair` or `restore` discards it.
+//! Saves the tree of one server as a backup, before `repair`, `replace` or `restore` discards it.
 //! It names that safety backup so that `backup --keep` never deletes it.
 
 use std::path::Path;

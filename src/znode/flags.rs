@@ -1,5 +1,6 @@
 //! The flags that choose the session of a `znode` command (such as `--login` and `--superuser`),
-//! the filters of `znode find`, and whether `--source` reads a snapshot or walks the tree.
+//! the filters of `znode find`, and the values of `--source`, which chooses between a snapshot and
+//! a walk of the tree.
 
 pub(crate) mod exclusion;
 

@@ -1,5 +1,5 @@
-//! The changes to an ACL that follow from a user's new password or deletion. An entry of the digest
-//! scheme holds a hash of the password, and ZooKeeper has no list of users.
+//! Rewrites or revokes a user's ACL entries after a new password or `user delete`. An entry of the
+//! digest scheme holds a hash of the password, and ZooKeeper has no list of users.
 
 use crate::zookeeper::message::stat_and_acl::Acl;
 

@@ -1,5 +1,5 @@
-//! Finds and words every reason why `adopt` refuses a source that it cannot adopt while it serves:
-//! its settings (such as TLS), pods, member list, Services and disruption budgets.
+//! Finds and words every reason why `adopt` cannot take over a source while that serves. The
+//! reasons concern its settings (such as TLS), pods, member list, Services and disruption budgets.
 
 use std::collections::BTreeSet;
 

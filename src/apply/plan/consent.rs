@@ -1,5 +1,5 @@
-//! Decides which changes of a file need `--delete-users`, `--replace-disks` or `--weaken-security`,
-//! and whether the given flags allow them, also when a release is repeated.
+//! Decides whether `--delete-users`, `--replace-disks` and `--weaken-security` allow the risks of a
+//! file, also when a release is repeated. The settings, users and schedule each name their risks.
 
 use std::collections::BTreeSet;
 

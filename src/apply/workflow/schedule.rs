@@ -1,5 +1,6 @@
 //! Creates, changes and removes the backup schedule that an ensemble file declares.
-//! It also chooses the CronJob's image, which `KUBECTL_ZK_IMAGE` can supply.
+//! It also chooses the CronJob's image, which `KUBECTL_ZK_IMAGE` can supply, and tells which
+//! changes of the backups need `--weaken-security`.
 
 use std::collections::BTreeSet;
 

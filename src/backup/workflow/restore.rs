@@ -1,5 +1,5 @@
-//! Its children restore to a new ensemble (`new_ensemble`), over an existing one (`in_place`),
-//! in part (`subtree`), or only the Secrets (`secrets_only`).
+//! Restores data to a new ensemble (`new_ensemble`), over an existing one (`in_place`), or in part
+//! (`subtree`). `secrets_only` restores only the Secrets.
 
 mod access_notes;
 mod current_access;

@@ -1,4 +1,4 @@
-//! Lists and deletes an ensemble's objects, and defines the deletion order of their kinds.
+//! Lists and deletes an ensemble's objects. `verbs::delete::stages` decides which go first.
 //!
 //! Deletions are conditional on UID and resource version, so they spare a replacement of the same
 //! name and an object that another change has fenced.

@@ -1,5 +1,6 @@
 //! Updates an ensemble's objects to their desired state, expands its disks, and deletes old
-//! configuration ConfigMaps. Holds the limit of the wait to recreate a StatefulSet.
+//! configuration ConfigMaps. A dry run refuses a volume expansion that the StorageClass forbids.
+//! Holds the limit of the wait to recreate a StatefulSet.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

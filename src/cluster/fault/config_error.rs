@@ -1,4 +1,5 @@
-//! The errors of a kubeconfig, such as an unknown context, with the messages of kubectl and client-go.
+//! The errors of a kubeconfig, such as an unknown context, with the messages of kubectl and
+//! client-go.
 
 use crate::ensemble::suggestion::command;
 use crate::text::Text;

@@ -1,5 +1,5 @@
-//! Samples a server's counters for `top`, with at most one connection for each refresh, and never
-//! resets them. Holds the interval at which watches and ephemeral znodes are counted.
+//! Samples a server's counters, mainly for `top`, with at most one connection for each refresh, and
+//! never resets them. Holds the interval at which watches and ephemeral znodes are counted.
 //!
 //! The AdminServer answers any number of commands on one connection, which stays open. Without an
 //! AdminServer, a server gets one four-letter word, which takes a connection, and shows less.

@@ -1,4 +1,4 @@
-//! Detects the severity level of a server's log line.
+//! Detects the severity level of a server's log line. `ensemble::json_log` reads that of JSON lines.
 
 use clap::ValueEnum;
 

@@ -1,5 +1,5 @@
 //! The settings of an ensemble's NetworkPolicy, which admits only members to the quorum ports.
-//! These are the modes of `--network-policy` and the client sources of `--allow-from`.
+//! These are the types of `--network-policy` and `--allow-from`, which `settings::values` parses.
 
 use std::collections::BTreeMap;
 use std::fmt;

@@ -1,5 +1,6 @@
 //! Parses the values of settings, for flags and for the fields of an ensemble file.
-//! These include labels, tolerations, CIDRs and `--shutdown-delay`, whose upper limit is here.
+//! These include labels, tolerations, the namespaces and CIDRs of `--allow-from`, and
+//! `--shutdown-delay`, whose upper limit is here.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

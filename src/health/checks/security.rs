@@ -1,6 +1,6 @@
-//! The rules of `tls status` for invalid or expiring certificates, their names, missing or old CAs,
-//! client Secrets and client addresses. A bad certificate has no effect on established connections,
-//! so an ensemble can look healthy until its next restart or election.
+//! Rules for invalid or expiring certificates, their names, missing or old CAs, client Secrets and
+//! client addresses. `status`, `check` and `tls status` run them. A bad certificate has no effect
+//! on established connections, so an ensemble can look healthy until its next restart or election.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

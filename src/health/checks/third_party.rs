@@ -1,6 +1,6 @@
 //! Rules for third-party ensembles, created by charts and operators: a missing Service, unsafe or
-//! blocked drains, unsafe rollouts, duplicate server ids, anonymous logins, `skipACL` and an
-//! exposed AdminServer. Only `check` reports latent risks.
+//! blocked drains, unsafe rollouts, a server id that the next replica would duplicate, anonymous
+//! logins, `skipACL` and an exposed AdminServer. Only `check` reports latent risks.
 //!
 //! A fix must not suggest a mutating verb, because those refuse third-party ensembles.
 

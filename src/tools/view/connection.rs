@@ -1,5 +1,6 @@
-//! The default output of `connection-string`: the table and JSON of the addresses for clients.
-//! `software` chooses the format for a client application, and `objects` builds Kubernetes objects.
+//! The output of `connection-string`: by default only the string, and with `-o` a table or JSON of
+//! its addresses. `software` chooses the format for a client application, and `objects` builds
+//! Kubernetes objects.
 
 pub(crate) mod client_security;
 pub(crate) mod config_files;

@@ -1,5 +1,5 @@
-//! Generates keys and certificates, and builds the Secret that each step of a rotation writes.
-//! It has the lifetimes (validity until expiry) of the CAs and of the servers' certificates.
+//! Generates keys and certificates, and builds the Secret that each step of a rotation writes. It
+//! has the validity periods of the CAs and of the servers' certificates.
 
 use std::ops::Range;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! The part of a plain `update` that gives an earlier ensemble the protections of a new one.
-//! It closes the ACLs, and suggests a NetworkPolicy for the connected clients.
+//! The part of a plain `update` that gives an earlier ensemble the protections of a new one. It
+//! restricts the open ACLs of the root and of the quotas, and suggests a NetworkPolicy for the
+//! connected clients.
 
 use std::collections::BTreeSet;
 

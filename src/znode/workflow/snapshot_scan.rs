@@ -1,5 +1,6 @@
 //! Reads a subtree from a snapshot of the leader, which is much faster than a walk of a very large
-//! tree. It holds the timeout, and the size threshold at which `znode find` and `znode du` do so.
+//! tree. It holds the timeout, and the size threshold from which `znode find` and `znode du` use a
+//! snapshot.
 
 use std::collections::HashSet;
 use std::time::Duration;

@@ -1,5 +1,6 @@
 //! The settings of the servers: their number, image, disks, resources and configuration.
-//! Each entry defines a flag, such as `--memory` or `--log-level`, with its help text and parser.
+//! Each entry defines a flag, such as `--memory` or `--config KEY=VALUE` and `KEY-`, with its help
+//! text, its parser and the code that stores its value.
 
 use serde_json::json;
 
