@@ -137,8 +137,11 @@ fn a_disk_that_fills_up() {
         &format!("head -c 56M /dev/zero >{}/filled", disk.path),
     );
     assert_eq!(volume(), "warning");
-    // With these links, the script's purge frees no space.
-    on_node(NODE, &format!("cp -al {0}/version-2 {0}/links", disk.path));
+    // With these links, the script's purge frees no more space. It may delete files during the copy.
+    on_node(
+        NODE,
+        &format!("cp -al {0}/version-2 {0}/links || true", disk.path),
+    );
     // The running script would write a missing reserve again, but leaves a short one alone.
     on_node(
         NODE,
