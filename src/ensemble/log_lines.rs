@@ -57,6 +57,7 @@ lines! {
     JOINED = line(Level::Info, &["quorum.QuorumPeer"], "ing - broadcast");
     NEW_ELECTION = line(Level::Info, &["quorum.FastLeaderElection"], "New election. My id");
     VOTE = line(Level::Info, &["quorum.FastLeaderElection"], "n.state:LOOKING, n.leader:");
+    UNREACHED_PEER = line(Level::Warn, &["quorum.QuorumCnxManager"], " at election address ");
     LOST_LEADER = line(Level::Warn, &["quorum.Learner"], "Exception when following the leader");
     UNREACHED_LEADER = line(Level::Error, &["quorum.Learner"], "connectToLeader exceeded");
     LATE_FOLLOWERS = line(Level::Warn, &["quorum.Leader"], "Perhaps the initTicks need to be increased.");

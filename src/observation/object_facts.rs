@@ -163,6 +163,7 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
         event: None,
         missing: Vec::new(),
         exception: None,
+        peer_contacts: BTreeMap::new(),
         running: current.is_some_and(|state| state.running.is_some()),
         running_since: current
             .and_then(|state| state.running.as_ref()?.started_at.as_ref())

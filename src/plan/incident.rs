@@ -3,6 +3,7 @@
 //!
 //! The first rule that applies decides. Steps that save data come first, then those that lose
 //! nothing, and last those that may lose writes. A change is finished only when no fault is left.
+//! A rule does not apply if the planner of its command would make no progress.
 
 mod changes;
 pub(crate) mod commands;
@@ -16,13 +17,17 @@ mod objects;
 pub(crate) mod released_volumes;
 pub(crate) mod secrets;
 mod servers;
+mod trial;
+mod unknown_cause;
 pub(crate) mod volume_commands;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
+use crate::plan::incident::next_step::Action;
 use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::trial::Outcome;
 use crate::plan::step::Reason;
 
 type Rule = fn(&Observed) -> Option<NextStep>;
@@ -115,18 +120,26 @@ fn first(rules: &[Rule], seen: &Observed) -> Option<NextStep> {
     let is_own = seen.is_managed() || seen.has_lost_intent();
     // During an adoption, the objects differ from the intent on purpose.
     let applies = is_own && seen.unfinished_adoption().is_none();
-    rules.iter().filter(|_| applies).find_map(|rule| rule(seen))
+    let mut steps = rules.iter().filter(|_| applies).filter_map(|it| it(seen));
+    steps.find_map(|step| tried(seen, step))
+}
+
+/// Drops a step or its alternative if that has a futile command.
+fn tried(seen: &Observed, mut step: NextStep) -> Option<NextStep> {
+    let is_futile = |action: &Action| {
+        let command = action.command.as_ref();
+        command.is_some_and(|it| trial::outcome(seen, it) == Outcome::Futile)
+    };
+    step.alternative.take_if(|it| is_futile(it));
+    (!is_futile(&step.action)).then_some(step)
 }
 
 /// Returns a server that the wait depends on, and that will not come back by itself.
 pub(crate) fn waits_in_vain<'a>(seen: &'a Observed, reason: &Reason) -> Option<&'a Member> {
     let is_lost = |it: &Member| needs_intervention(it, seen);
     let is_awaited = |it: &Member| match reason {
-        Reason::Unsynced(id, _)
-        | Reason::Joining(id, _)
-        | Reason::Unready(id)
-        | Reason::Quorum(Unverified::Missing(id)) => *id == it.id,
-        Reason::Ending(ids) => ids.contains(&it.id),
+        _ if reason.concerns(it.id) => true,
+        Reason::Quorum(Unverified::Missing(_)) => false,
         Reason::Quorum(_) => !seen.is_majority(|it| !is_lost(it)),
         _ => false,
     };

@@ -195,6 +195,20 @@ pub(crate) enum Reason {
 }
 
 impl Reason {
+    /// Whether the wait is for this server in particular.
+    pub(crate) fn concerns(&self, server: ServerId) -> bool {
+        match self {
+            Self::Unsynced(id, _)
+            | Self::Joining(id, _)
+            | Self::Unready(id)
+            | Self::Quorum(Unverified::Missing(id)) => *id == server,
+            Self::Ending(ids) => ids.contains(&server),
+            _ => false,
+        }
+    }
+}
+
+impl Reason {
     /// Returns whether the end of the wait is visible in a pod or a probe response.
     pub(crate) fn shows_in_pods(&self) -> bool {
         !matches!(self, Self::Template(_))

@@ -1,7 +1,10 @@
 //! The state of a server's pod as reported by Kubernetes.
 
+use std::collections::BTreeMap;
+
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
 use crate::ensemble::intent::pod_template::references::Reference;
 use crate::ensemble::observed::security_state::ServerSecurity;
 use crate::ensemble::observed::tls_client_credentials;
@@ -76,6 +79,8 @@ pub(crate) struct Pod {
     /// The exception that the server logs repeatedly while it cannot join the quorum. Only `status`
     /// and `check` read the log.
     pub(crate) exception: Option<String>,
+    /// Whether that log shows the server to reach each peer that it mentions.
+    pub(crate) peer_contacts: BTreeMap<ServerId, bool>,
     /// Whether the server container is running.
     pub(crate) running: bool,
     /// The start time of the running container, in Unix seconds.

@@ -69,7 +69,7 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
     down.collect()
 }
 
-pub(super) const NOT_READY: Rule = Rule {
+pub(crate) const NOT_READY: Rule = Rule {
     id: "not-ready",
     severity: Severity::Warning,
     fine: "every server that serves is ready",

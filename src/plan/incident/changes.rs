@@ -13,8 +13,11 @@ use crate::plan::incident::disks;
 use crate::plan::incident::findings;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::servers;
+use crate::plan::incident::trial;
+use crate::plan::incident::trial::Outcome;
 use crate::plan::rolling::canary::DROPPED_OUT;
 use crate::plan::rolling::unresponsive::is_loading;
+use crate::text::Text;
 use crate::text::text;
 
 /// Seconds within which a server with working settings joins, unless it is loading its data.
@@ -147,7 +150,13 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
             .as_ref()
             .and_then(|it| revert_suggestion(&it.aim, seen)),
     };
-    let step = NextStep::new(found.what, "finish that change").command(found.fix?);
+    // A command without a planner waits for all servers.
+    let is_healthy = !seen.members.values().any(|it| it.is_in_trouble(seen));
+    let helps = |command: &Text| match trial::outcome(seen, command) {
+        Outcome::Unplanned => is_healthy,
+        outcome => outcome == Outcome::Progress,
+    };
+    let step = NextStep::new(found.what, "finish that change").command(found.fix.filter(helps)?);
     Some(match back {
         Some(back) => step.otherwise("go back", back),
         None => step,

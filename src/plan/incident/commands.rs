@@ -13,31 +13,26 @@ use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::change_state::scale_back_command;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::health::checks::pending_changes::create_as_observed;
 use crate::health::finding::recreate_command;
 use crate::plan::conflict;
 use crate::plan::conflict::Resolution;
 use crate::plan::durable_majority_checks;
+use crate::plan::incident::trial;
+use crate::plan::incident::trial::Outcome;
 use crate::plan::members::scale;
 use crate::plan::restore;
-use crate::plan::rolling::replace;
-use crate::plan::rolling::restart;
-use crate::plan::rolling::update;
 use crate::plan::run_state::Run;
 use crate::plan::simulate;
-use crate::plan::step::Next;
 use crate::text::Text;
-use crate::text::ToText as _;
 
 pub(super) fn replace(seen: &Observed, id: ServerId) -> Option<Text> {
-    let goal = replace::Goal {
-        id,
-        may_empty: true,
-        made_since: replace::is_disk_replaced(seen, id),
-    };
-    begins(&replace::next(goal, seen, &Run::default()))?;
-    of_servers(seen, Operation::Replace, [id].into()).map(|(_, command)| command)
+    progressing(
+        seen,
+        command!("kubectl zk replace {} --id {}", seen.name, id),
+    )
 }
 
 /// Replaces a stale leader, which ends its writes, and then its followers.
@@ -103,12 +98,7 @@ pub(super) fn start_over(seen: &Observed) -> Text {
 }
 
 pub(super) fn restart(seen: &Observed) -> Option<Text> {
-    begins(&restart::next(
-        &restart::Targets::All,
-        seen,
-        &Run::default(),
-    ))?;
-    unless_blocked(seen, &ChangeGoal::of(Operation::Restart))
+    progressing(seen, command!("kubectl zk restart {}", seen.name))
 }
 
 pub(super) fn scale(seen: &Observed, voters: usize, observers: usize) -> Option<Text> {
@@ -119,8 +109,7 @@ pub(super) fn scale(seen: &Observed, voters: usize, observers: usize) -> Option<
     };
     let next = |seen: &Observed, run: &Run| scale::next(goal, seen, run);
     simulate::plan(seen.clone(), Run::default(), next).ok()?;
-    unless_blocked(seen, &ChangeGoal::of(Operation::Scale))?;
-    Some(scale_back_command(seen, voters, observers).into())
+    progressing(seen, scale_back_command(seen, voters, observers))
 }
 
 /// Ends an unfinished scale at the size of the committed member list.
@@ -144,21 +133,10 @@ pub(super) fn abandon_scale(seen: &Observed) -> Option<Text> {
 
 /// A cure cannot wait for a commit, so this is a command even if a file manages the ensemble.
 pub(super) fn update(seen: &Observed, change: &SettingChange) -> Option<Text> {
-    let current = Some(Box::new(seen.ensemble()?.clone()));
-    let changes = update::Changes {
-        have: current.clone(),
-        desired: current,
-        intent: vec![change.to_text().unscoped()],
-        objects: vec![seen.name.intent()],
-        ..update::Changes::default()
-    };
-    begins(&update::next(&changes, seen, &Run::default()))?;
-    unless_blocked(seen, &ChangeGoal::of(Operation::Update))?;
     let command = change.command(&seen.name);
-    Some(
-        command
-            .arg_if(seen.is_moving_disks(), "--replace-disks")
-            .into(),
+    progressing(
+        seen,
+        command.arg_if(seen.is_moving_disks(), "--replace-disks"),
     )
 }
 
@@ -179,31 +157,19 @@ pub(super) fn wait(seen: &Observed) -> Text {
     command!("kubectl zk status {} --wait --timeout 90s", seen.name).into()
 }
 
-fn reseed(seen: &Observed, verb: Operation, lost: BTreeSet<ServerId>) -> Option<Text> {
-    let (goal, command) = of_servers(seen, verb, lost)?;
-    restore::refusal(&goal, seen).is_none().then_some(command)
-}
-
-fn of_servers(
-    seen: &Observed,
-    verb: Operation,
-    servers: BTreeSet<ServerId>,
-) -> Option<(ChangeGoal, Text)> {
+fn reseed(seen: &Observed, verb: Operation, servers: BTreeSet<ServerId>) -> Option<Text> {
     let goal = ChangeGoal {
         servers,
         ..ChangeGoal::of(verb)
     };
-    let command = unless_blocked(seen, &goal)?;
-    Some((goal, command))
+    let is_blocked = matches!(
+        conflict::resolve_observed(&goal, seen),
+        Resolution::Refused(_)
+    );
+    let command = goal.suggestion(&seen.name)?;
+    (!is_blocked && restore::refusal(&goal, seen).is_none()).then(|| command.into())
 }
 
-fn begins(next: &Next) -> Option<()> {
-    matches!(next, Next::Do(_)).then_some(())
-}
-
-fn unless_blocked(seen: &Observed, goal: &ChangeGoal) -> Option<Text> {
-    match conflict::resolve_observed(goal, seen) {
-        Resolution::Refused(_) => None,
-        _ => Some(goal.suggestion(&seen.name)?.into()),
-    }
+fn progressing(seen: &Observed, command: Suggestion) -> Option<Text> {
+    Some(command.into()).filter(|it| trial::outcome(seen, it) == Outcome::Progress)
 }

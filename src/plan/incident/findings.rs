@@ -1,5 +1,5 @@
 //! The next steps for incidents whose finding knows its own cure, such as `two-leaders` and
-//! `diverged-data`, and for servers that are stuck or starting. Holds the time of a normal start.
+//! `diverged-data`, and for servers that are stuck or starting.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Probe;
@@ -9,10 +9,9 @@ use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::plan::incident::commands;
 use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::trial;
+use crate::plan::incident::unknown_cause;
 use crate::text::Text;
-
-/// Seconds within which a server normally starts and joins.
-const START_SECS: i64 = 60;
 
 const CHOOSE_TREE: &str =
     "restart no server; save and compare the trees, and choose the one to keep";
@@ -58,16 +57,15 @@ pub(super) fn diverged_data(seen: &Observed) -> Option<NextStep> {
 
 /// No rollout can be finished while evictions are blocked. A scale evicts nothing.
 pub(super) fn blocking_budget(seen: &Observed) -> Option<NextStep> {
-    diagnosis(first(seen, &["high-budget"]).filter(|_| !seen.is_scaling())?)
+    let found = first(seen, &["high-budget"]).filter(|_| !seen.is_scaling())?;
+    advice(seen, found)
 }
 
-/// Returns the diagnosis of a server that will not come back by itself.
+/// Returns the cure that the diagnosis of a stuck server has.
 pub(super) fn stuck_server(seen: &Observed) -> Option<NextStep> {
     let down = checks::servers::SERVER_DOWN.findings(seen).into_iter();
-    let stuck = down.filter(|it| it.severity == Severity::Critical);
-    stuck
-        .min_by_key(|it| is_looking(it, seen))
-        .and_then(diagnosis)
+    let mut stuck = down.filter(|it| it.severity == Severity::Critical);
+    stuck.find_map(|it| cure(seen, it))
 }
 
 /// A server that looks for a quorum may only be waiting for the others.
@@ -82,19 +80,12 @@ pub(super) fn starting_quorum(seen: &Observed) -> Option<NextStep> {
 }
 
 pub(super) fn starting_server(seen: &Observed) -> Option<NextStep> {
-    let limit = START_SECS + i64::from(seen.allowance().full_sync);
     let member = seen.members.values().find(|it| {
-        let since = it.pod.as_ref().map(|it| {
-            it.created
-                .max(it.running_since)
-                .max(it.unready_since)
-                .max(it.due)
-        });
-        let is_recent = since.is_none_or(|it| it.is_some_and(|it| seen.now < it + limit));
         it.answer().is_none()
             && it.workload.is_some()
             && !matches!(it.probe, Probe::Forbidden(_) | Probe::UsedUp(_))
-            && is_recent
+            && it.is_starting(seen)
+            && !it.is_stuck(seen)
     })?;
     let cause = format!(
         "server {} has not been down for long, and shows no lasting fault",
@@ -103,17 +94,33 @@ pub(super) fn starting_server(seen: &Observed) -> Option<NextStep> {
     Some(NextStep::new(cause, "wait for it").command(commands::wait(seen)))
 }
 
+/// While a server is in trouble, only a finding that may explain that has the next step.
 pub(super) fn gravest(seen: &Observed) -> Option<NextStep> {
     let mut findings = health::assess(seen).findings;
+    findings.retain(|it| it.severity <= Severity::Warning);
     findings.sort_by_key(|it| (it.severity, is_looking(it, seen)));
-    findings
-        .into_iter()
-        .filter(|it| it.severity <= Severity::Warning)
-        .find_map(diagnosis)
+    let mut findings = findings.into_iter();
+    let Some(unknown) = unknown_cause::of_server(seen) else {
+        return findings.find_map(|it| advice(seen, it));
+    };
+    let may_explain = |found: &Finding| {
+        let mut members = found.servers.iter().filter_map(|id| seen.members.get(id));
+        found.severity == Severity::Critical || members.any(|it| it.is_in_trouble(seen))
+    };
+    let known = findings.filter(may_explain).find_map(|it| cure(seen, it));
+    known.or(Some(unknown))
 }
 
-fn diagnosis(found: Finding) -> Option<NextStep> {
-    let fix = found.fix?;
+fn advice(seen: &Observed, found: Finding) -> Option<NextStep> {
+    if trial::only_reads(found.fix.as_ref()?) {
+        let words = "no command is known to cure this".to_owned();
+        return Some(unknown_cause::without_cure(found, words));
+    }
+    cure(seen, found)
+}
+
+fn cure(seen: &Observed, found: Finding) -> Option<NextStep> {
+    let fix = trial::tried(seen, found.fix.filter(|it| !trial::only_reads(it))?)?;
     // Where a file manages the ensemble, the fix may be an edit. `apply` shows some commands as edits too.
     let step = if fix.unscoped().starts_with("kubectl ") {
         NextStep::new(

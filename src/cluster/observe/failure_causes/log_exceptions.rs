@@ -30,8 +30,8 @@ const CONCURRENCY: usize = 16;
 /// The timeout for reading a log over a fast connection.
 const DEADLINE: Duration = Duration::from_secs(3);
 
-/// Records the exception that each server repeats while it has no quorum. Unreadable logs are
-/// skipped.
+/// Records the exception that each server repeats while it has no quorum, and the peers that it
+/// reaches. Unreadable logs are skipped.
 pub(crate) async fn add_exceptions(cluster: &Cluster, all: &mut [Observed]) {
     let mut reads = Vec::new();
     for seen in all {
@@ -48,6 +48,7 @@ pub(crate) async fn add_exceptions(cluster: &Cluster, all: &mut [Observed]) {
 async fn add_exception(cluster: &Cluster, namespace: &str, pod: &mut Pod) {
     if let Some(log) = recent_log(cluster, namespace, pod, ELECTIONS_SECS).await {
         pod.exception = exception::find_repeated(&log).map(str::to_owned);
+        pod.peer_contacts = exception::peer_contacts(&log);
     }
 }
 

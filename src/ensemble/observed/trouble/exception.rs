@@ -1,6 +1,10 @@
-//! Searches the tail of a server's log for the exception that keeps it out of the quorum.
+//! Searches the tail of a server's log for the exception that keeps it out of the quorum, and for
+//! the peers that it can and cannot reach.
 //! It lists the unrelated exceptions, and cuts a log off where Java quotes a SASL password.
 
+use std::collections::BTreeMap;
+
+use crate::ensemble::ServerId;
 use crate::ensemble::log_lines;
 use crate::ensemble::max_buffer_errors;
 
@@ -66,12 +70,31 @@ pub(super) fn is_later_epoch(exception: &str) -> bool {
     exception.contains(LATER_EPOCH)
 }
 
+/// Returns the lines since the server last joined, newest first. Earlier failures are resolved.
+fn since_joining(log: &str) -> impl Iterator<Item = &str> {
+    let recent = log.lines().rev();
+    recent.take_while(|line| !line.ends_with(log_lines::JOINED.text))
+}
+
+/// Returns whether the server's last contact with each peer was a vote, and not a failed connection.
+pub(crate) fn peer_contacts(log: &str) -> BTreeMap<ServerId, bool> {
+    let contact = |line: &str| {
+        let (id, is_reached) = match line.split_once(log_lines::UNREACHED_PEER.text) {
+            Some((start, _)) => (start.rsplit_once(" channel to ")?.1, false),
+            None => (line.split_once("; n.sid:")?.1.split_once(',')?.0, true),
+        };
+        Some((id.parse().ok()?, is_reached))
+    };
+    let mut contacts = BTreeMap::new();
+    for (id, is_reached) in since_joining(log).filter_map(contact) {
+        contacts.entry(id).or_insert(is_reached);
+    }
+    contacts
+}
+
 /// The exception that a server logs repeatedly, preferring the last of those with a known remedy.
 pub(crate) fn find_repeated(log: &str) -> Option<&str> {
-    // The exceptions before the server last joined are resolved.
-    let recent = log.lines().rev();
-    let recent = recent.take_while(|line| !line.ends_with(log_lines::JOINED.text));
-    let all: Vec<&str> = recent.filter_map(from_log_line).collect();
+    let all: Vec<&str> = since_joining(log).filter_map(from_log_line).collect();
     let is_known =
         |it: &&str| is_later_epoch(it) || max_buffer_errors::rejected_length(it).is_some();
     let repeats = |it: &&str| {

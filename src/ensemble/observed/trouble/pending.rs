@@ -1,5 +1,6 @@
 //! Diagnoses pending pods, distinguishing slow dependencies from permanent failures.
-//! It covers unschedulable pods and unbound claims, and holds the time limit for provisioning.
+//! It covers unschedulable pods and unbound claims, and holds the time limits for provisioning and
+//! for a normal start.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -12,7 +13,26 @@ use crate::ensemble::suggestion::command;
 /// How long a provisioner or an autoscaler that reports no problem may take before someone should look at it, in seconds.
 const MAX_PROVISIONING_SECS: i64 = 300;
 
+/// Seconds within which a server normally starts and joins.
+const START_SECS: i64 = 60;
+
 impl Member {
+    /// Whether the server is known to serve no clients, and waiting is not expected to change that.
+    pub(crate) fn is_in_trouble(&self, seen: &Observed) -> bool {
+        let is_ready = self.pod.as_ref().is_some_and(|it| it.ready);
+        let may_serve = is_ready && (self.answer().is_some() || self.probe.is_inconclusive());
+        self.workload.is_some() && !may_serve && (self.is_stuck(seen) || !self.is_starting(seen))
+    }
+
+    /// Whether the pod is missing, or has changed its state within the time of a normal start.
+    pub(crate) fn is_starting(&self, seen: &Observed) -> bool {
+        let limit = START_SECS + i64::from(seen.allowance().full_sync);
+        self.pod.as_ref().is_none_or(|pod| {
+            let times = [pod.created, pod.running_since, pod.unready_since, pod.due];
+            times.into_iter().flatten().any(|it| seen.now < it + limit)
+        })
+    }
+
     /// Whether the server needs attention: its problem is permanent, or its pod has waited
     /// unusually long for a node, a volume or an image. In the latter case, commands still wait
     /// until their timeout.
