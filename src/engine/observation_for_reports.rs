@@ -10,6 +10,9 @@ use k8s_openapi::api::networking::v1::NetworkPolicy;
 use tokio::sync::oneshot;
 
 use crate::cluster::Cluster;
+use crate::cluster::change::compare::CompareMethod;
+use crate::cluster::change::compare::Compared;
+use crate::cluster::change::compare::compare;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe;
 use crate::cluster::observe::adoption::add_old_members;
@@ -63,6 +66,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
+use crate::ensemble::observed::drift::DifferingObject;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::error::Error;
 use crate::health::checks::disk_forecast;
@@ -337,6 +341,7 @@ async fn inspect(
         }
         if has_advice {
             Box::pin(add_node_candidates(cluster, seen)).await;
+            Box::pin(add_differences(cluster, seen)).await;
         }
         if has_advice && depth >= Depth::Diagnostics && !crowded_nodes(seen).is_empty() {
             seen.inspection.bound_disks = Some(Box::pin(bound_disks(cluster, seen)).await);
@@ -348,6 +353,17 @@ async fn inspect(
         {
             seen.inspection.can_expand_disks = Box::pin(can_expand_disks(cluster, seen)).await;
         }
+    }
+}
+
+/// Compares the objects with the settings if a server is in trouble.
+async fn add_differences(cluster: &Cluster, seen: &mut Observed) {
+    let has_trouble = seen.members.values().any(|it| it.is_in_trouble(seen));
+    if let Some(desired) = seen.ensemble().filter(|_| has_trouble)
+        && let Ok(all) = compare(cluster, desired, CompareMethod::Reading).await
+    {
+        let differing = |Compared { object, fields, .. }| DifferingObject { object, fields };
+        seen.inspection.differences = Fact::Known(all.into_iter().map(differing).collect());
     }
 }
 
@@ -391,7 +407,8 @@ async fn add_server_details(
         .ensemble()
         .is_some_and(|it| it.security.has_client_credentials());
     let state = if is_thorough {
-        // Their connections would disturb the comparison of the data and the search for rejections.
+        // These two connect to the servers, which would disturb the comparison of the data and the
+        // search for rejections above.
         let basic = seen.clone();
         let (state, ()) = join!(
             Box::pin(security_state(cluster, &basic, true, tls)),

@@ -160,7 +160,7 @@ fn compare(pair: [Value; 2], lists: ListMode, hide: fn(&mut Value)) -> Vec<Diffe
     });
     let keys: BTreeSet<&String> = current.keys().chain(want.keys()).collect();
     let show = |real: Option<&String>, shown: Option<&String>| match (real, shown) {
-        (None, _) => "<none>".to_owned(),
+        (None, _) => ABSENT.to_owned(),
         (_, None) => REDACTED.to_owned(),
         (_, Some(shown)) if shown.contains(REDACTED) => shown.clone(),
         (Some(real), _) => real.clone(),
@@ -206,6 +206,9 @@ pub struct Difference {
     /// The desired value.
     pub(crate) want: String,
 }
+
+/// What a difference shows for a field that does not exist.
+pub(crate) const ABSENT: &str = "<none>";
 
 impl std::fmt::Display for Difference {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {

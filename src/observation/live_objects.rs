@@ -65,6 +65,7 @@ pub(crate) fn collect(
         .filter_map(|it| Some((server(&it.meta)?, &it.fact)))
     {
         objects.mounts.insert(id, pod.mount.clone());
+        objects.pod_labels.insert(id, pod.labels.clone());
         let selects_pod = |selector: &Labels| selects(selector, &pod.labels);
         let Some(set) = objects.sets.get(&id) else {
             continue;

@@ -142,6 +142,7 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
         after_others,
         other,
         deleting: pod.metadata.deletion_timestamp.is_some(),
+        is_edited: externally_edited_fields::has_several_spec_managers(&pod.metadata),
         finalizers: pod.metadata.finalizers.clone().unwrap_or_default(),
         due: pod
             .metadata

@@ -1,13 +1,14 @@
 //! Chooses the next step of an incident, for `status`, `check`, refusals and waits. Holds the order
 //! of the rules. The child modules have the advice for each kind of fault.
 //!
-//! The first rule that applies decides. Steps that save data come first, then those that lose
-//! nothing, and last those that may lose writes. A change is finished only when no fault is left.
+//! The first rule that applies decides. Steps that save data come first, then those that undo an edit,
+//! then others that lose nothing, and last those that may lose writes. A change is finished only when no fault is left.
 //! A rule does not apply if the planner of its command would make no progress.
 
 mod changes;
 pub(crate) mod commands;
 pub(crate) mod disks;
+mod edits;
 pub(crate) mod exclusive_changes;
 mod findings;
 mod init_limit;
@@ -43,7 +44,9 @@ const FAULTS: &[Rule] = &[
     released_volumes::earlier_uuid,
     servers::stopped,
     servers::cordoned,
+    edits::pod_labels,
     secrets::lost,
+    edits::objects,
     lost_quorum::unless_curable,
     objects::missing,
     init_limit::too_short,
@@ -55,7 +58,7 @@ const FAULTS: &[Rule] = &[
     changes::leaving_server,
     disks::read_only,
     servers::hung,
-    servers::outdated_pod,
+    edits::pod,
     objects::unsealed,
     servers::no_room,
     servers::terminating_disk,

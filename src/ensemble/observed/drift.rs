@@ -9,8 +9,10 @@ use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::diff::Difference;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 
@@ -83,7 +85,42 @@ pub(crate) fn restore_labels_command(
         .args(labels::query(&labels::common(name)).split(','))
 }
 
+/// An object that differs from what the ensemble's settings produce.
+#[derive(Clone, Debug)]
+pub(crate) struct DifferingObject {
+    /// The object, in the format of `-o name`.
+    pub(crate) object: String,
+    pub(crate) fields: Vec<Difference>,
+}
+
 impl Observed {
+    /// Returns the labels by which Services and policies select a server, and which its pod has lost.
+    pub(crate) fn lost_pod_labels(&self, member: &Member) -> Labels {
+        let mut wanted = labels::server_selector(&self.name, member.id);
+        if let Some(ensemble) = self.ensemble() {
+            wanted = labels::service_selector(ensemble, wanted);
+            if !self.updating && !member.has_outdated_pod() {
+                wanted.extend(ensemble.pod_labels.clone());
+            }
+        }
+        let stays = member.pod.as_ref().is_some_and(|it| !it.deleting);
+        match self.objects.pod_labels.get(&member.id).filter(|_| stays) {
+            Some(present) => wanted.retain(|key, value| present.get(key) != Some(value)),
+            // Pods are listed by their labels, so it is unknown which of them this one lacks.
+            None if member.workload.as_ref().is_some_and(|it| it.unlabelled) => {}
+            None => wanted.clear(),
+        }
+        wanted
+    }
+
+    /// Returns the command that sets labels on the pods of these servers.
+    pub(crate) fn label_pods_command(&self, servers: &[ServerId], lost: &Labels) -> Suggestion {
+        command!("kubectl label pod")
+            .args(servers.iter().map(|id| self.name.pod(*id)))
+            .args(lost.iter().map(|(key, value)| format!("{key}={value}")))
+            .args(["--overwrite"])
+    }
+
     /// Whether the intent or a live pod's StatefulSet was not found although no permission is
     /// missing. Their labels may have been changed.
     pub(crate) fn lacks_objects(&self) -> bool {

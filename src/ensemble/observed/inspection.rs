@@ -16,6 +16,7 @@ use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::claim::Claim;
 use crate::ensemble::observed::copied_namespace::Leftover;
 use crate::ensemble::observed::data_comparison::Comparison;
+use crate::ensemble::observed::drift::DifferingObject;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::helper_trials::HelperTrials;
 use crate::ensemble::observed::helper_trials::PodTrial;
@@ -83,6 +84,8 @@ pub(crate) struct Inspection {
     pub(crate) zones: Fact<BTreeMap<ServerId, String>>,
     /// The nodes that each unschedulable server could use.
     pub(crate) node_candidates: Fact<BTreeMap<ServerId, NodeCandidates>>,
+    /// The objects that differ from the settings. Fetched only if a server is in trouble.
+    pub(crate) differences: Fact<Vec<DifferingObject>>,
     /// The reasons for recent evictions of each server's pod, newest last.
     pub(crate) evictions: Fact<BTreeMap<ServerId, Vec<String>>>,
     /// Fetched only if a server serves.

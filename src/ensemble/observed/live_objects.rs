@@ -18,6 +18,8 @@ pub(crate) struct LiveObjects {
     pub(crate) sets: BTreeMap<ServerId, SetSpec>,
     /// Where each server's current pod keeps its data.
     pub(crate) mounts: BTreeMap<ServerId, DataMount>,
+    /// The labels of each server's current pod.
+    pub(crate) pod_labels: BTreeMap<ServerId, Labels>,
     /// A Service that selects a server's pod, but would not select its next one.
     pub(crate) deselecting_services: BTreeMap<ServerId, String>,
     /// Whether the ensemble's own disruption budget selects the servers.

@@ -57,6 +57,8 @@ pub(crate) struct Pod {
     pub(crate) other: Option<FailingContainer>,
     /// Whether the pod is terminating.
     pub(crate) deleting: bool,
+    /// Whether anyone but its creator has set a field of its spec, as `kubectl set image` does.
+    pub(crate) is_edited: bool,
     /// The pod's finalizers.
     pub(crate) finalizers: Vec<String>,
     /// The deletion deadline of a terminating pod, in Unix seconds.

@@ -16,7 +16,6 @@ mod unresponsive;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
-use crate::ensemble::intent::labels;
 use crate::ensemble::large_records::make_readable;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Pod;
@@ -129,17 +128,10 @@ impl Member {
     }
 
     fn diagnose_missing_labels(&self, workload: &Workload, seen: &Observed) -> Trouble {
-        let mut wanted = labels::server_selector(&seen.name, self.id);
-        if let Some(ensemble) = seen.ensemble() {
-            wanted = labels::service_selector(ensemble, wanted);
-        }
-        let labels = labels::query(&wanted);
         let pod = format!("{}-0", workload.name);
         Trouble::lasting(
             format!("its pod {pod} has lost its labels: no Service leads to it"),
-            command!("kubectl label pod {}", pod)
-                .args(labels.split(','))
-                .args(["--overwrite"]),
+            seen.label_pods_command(&[self.id], &seen.lost_pod_labels(self)),
         )
     }
 

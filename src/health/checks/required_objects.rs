@@ -14,6 +14,8 @@ use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Route;
@@ -78,14 +80,29 @@ fn unselected_servers(seen: &Observed, name: &str, route: &Route) -> Option<Case
             Severity::Warning,
         ),
     };
-    let what = format!(
-        "Service {name}, which clients connect to, {}: its selector is {}",
-        what, route.selector
-    );
-    let case = Case::new(what)
-        .about(missed)
-        .with_fix(reconcile_command(seen));
+    let (why, fix) = why_unselected(seen, route, &missed);
+    let what = format!("Service {name}, which clients connect to, {what}: {why}");
+    let case = Case::new(what).about(missed).with_fix(fix);
     Some(case.with_severity(severity))
+}
+
+/// Blames the labels of the pods if they all have lost the same ones, and otherwise the selector.
+fn why_unselected(seen: &Observed, route: &Route, ids: &[ServerId]) -> (String, Text) {
+    let members = ids.iter().filter_map(|id| seen.members.get(id));
+    let mut lost: BTreeSet<Labels> = members.map(|it| seen.lost_pod_labels(it)).collect();
+    match lost
+        .pop_first()
+        .filter(|it| !it.is_empty() && lost.is_empty())
+    {
+        Some(lost) => (
+            format!("the pod lacks {}", labels::query(&lost)),
+            seen.label_pods_command(ids, &lost).into(),
+        ),
+        None => (
+            format!("its selector is {}", route.selector),
+            reconcile_command(seen),
+        ),
+    }
 }
 
 pub(super) const SERVER_SERVICE: Rule = Rule {
@@ -114,13 +131,14 @@ fn server_services(seen: &Observed) -> Vec<Case> {
 fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Option<Case> {
     let name = seen.name.peer_service(id);
     let only: BTreeSet<ServerId> = [id].into();
-    let mut when = "";
+    let (mut when, mut fix) = ("", reconcile_command(seen));
     let how = match routes.get(&name) {
         None => MISSING.to_owned(),
-        Some(route) if route.servers != only => format!(
-            "must select server {id} and no other, and its selector is {}",
-            route.selector
-        ),
+        Some(route) if route.servers != only => {
+            let why;
+            (why, fix) = why_unselected(seen, route, &[id]);
+            format!("must select server {id} and no other, and {why}")
+        }
         Some(route) if !route.has_quorum_ports() => {
             format!(
                 "must have the ports {} and {}, which lead to the same of the server",
@@ -135,11 +153,7 @@ fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Opti
     };
     let what =
         format!("Service {name} {how}: the other servers cannot connect to server {id}{when}");
-    Some(
-        Case::new(what)
-            .about([id])
-            .with_fix(reconcile_command(seen)),
-    )
+    Some(Case::new(what).about([id]).with_fix(fix))
 }
 
 /// Checks the election Service, from which containers of earlier releases get the election port.

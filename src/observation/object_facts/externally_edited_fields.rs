@@ -81,6 +81,11 @@ pub(super) fn entries(metadata: &ObjectMeta) -> impl Iterator<Item = &ManagedFie
     entries.filter(|entry| entry.subresource.as_deref().unwrap_or_default().is_empty())
 }
 
+pub(super) fn has_several_spec_managers(metadata: &ObjectMeta) -> bool {
+    let all = entries(metadata).filter_map(fields);
+    1 < all.filter(|it| it.contains_key(SPEC)).count()
+}
+
 /// Returns the most recent other manager of a Secret's or ConfigMap's data.
 pub(crate) fn editor(metadata: &ObjectMeta) -> Option<&ManagedFieldsEntry> {
     let writes = |entry: &ManagedFieldsEntry| {

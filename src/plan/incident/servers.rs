@@ -255,27 +255,6 @@ pub(super) fn restart_if_hung(seen: &Observed, member: &Member) -> Option<NextSt
     )
 }
 
-/// A pod that has not started may wait for the deleted configuration of an earlier template.
-pub(super) fn outdated_pod(seen: &Observed) -> Option<NextStep> {
-    seen.members.values().find_map(|member| {
-        let pod = member
-            .pod
-            .as_ref()
-            .filter(|it| it.is_container_pending() && it.is_overdue(seen.now))?;
-        member.claim.as_ref().filter(|it| it.lasts())?;
-        let is_outdated =
-            member.has_outdated_pod() && !seen.updating && !seen.has_template_drift(member.id);
-        (is_outdated && member.root_cause(seen).is_none()).then(|| {
-            step(
-                seen,
-                member,
-                "delete its pod, which has an outdated template",
-            )
-            .command(command!("kubectl delete pod {}", pod.name))
-        })
-    })
-}
-
 fn bring_back(name: Option<&String>) -> String {
     let node = name.map_or_else(|| "the node".to_owned(), |it| format!("node {it}"));
     format!("{ASK} bring {node} back, which loses nothing")
