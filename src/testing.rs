@@ -22,6 +22,8 @@ pub use crate::cluster::server::probe_options::ProbeOptions;
 pub use crate::cluster::server::stream::Stream;
 pub use crate::ensemble::diff::differences;
 pub use crate::ensemble::duration::duration;
+pub use crate::ensemble::settings::controlled_parts;
+pub use crate::ensemble::settings::definition::PodPart;
 pub use crate::error::Error;
 pub use crate::error::Exit;
 pub use crate::error::Kind;

@@ -13,6 +13,7 @@ pub(crate) mod table;
 pub(crate) mod values;
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use serde_json::Map;
 use serde_json::Value;
@@ -29,6 +30,7 @@ use crate::ensemble::intent::service::Routing;
 use crate::ensemble::intent::voter_count::Size;
 use crate::ensemble::settings::definition::Effect;
 use crate::ensemble::settings::definition::Kind;
+use crate::ensemble::settings::definition::PodPart;
 use crate::ensemble::settings::definition::Setting;
 
 pub(crate) use crate::ensemble::settings::table::all;
@@ -68,6 +70,16 @@ pub(crate) fn weakenings(current: &Ensemble, desired: &Ensemble) -> BTreeMap<Str
         }
     }
     all
+}
+
+/// Returns the settings that decide a part of a pod or a claim.
+pub(crate) fn controlling(part: PodPart) -> impl Iterator<Item = &'static Setting> {
+    all().filter(move |it| it.controls.contains(&part))
+}
+
+/// Returns every part that a setting decides, each of which the tests have a cluster object to.
+pub fn controlled_parts() -> BTreeSet<PodPart> {
+    all().flat_map(|it| it.controls).copied().collect()
 }
 
 /// Returns the settings whose values differ.

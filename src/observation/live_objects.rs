@@ -66,6 +66,7 @@ pub(crate) fn collect(
     {
         objects.mounts.insert(id, pod.mount.clone());
         objects.pod_labels.insert(id, pod.labels.clone());
+        objects.tolerations.extend_from_slice(&pod.tolerations);
         let selects_pod = |selector: &Labels| selects(selector, &pod.labels);
         let Some(set) = objects.sets.get(&id) else {
             continue;

@@ -123,6 +123,7 @@ pub(crate) struct Pod {
     pub(crate) labels: Labels,
     pub(crate) requests_cpu: bool,
     pub(crate) mount: DataMount,
+    pub(crate) tolerations: Vec<v1::Toleration>,
     pub(crate) facts: observed::Pod,
 }
 
@@ -214,6 +215,9 @@ impl Fact for Pod {
                 .as_ref()
                 .map(|it| data_mount(it, |_| None))
                 .unwrap_or_default(),
+            tolerations: (pod.spec.iter())
+                .flat_map(|it| it.tolerations.clone().unwrap_or_default())
+                .collect(),
             facts: object_facts::pod(pod),
         }
     }

@@ -15,6 +15,7 @@ mod init_limit;
 mod lost_quorum;
 pub(crate) mod next_step;
 mod objects;
+pub(crate) mod obstacles;
 pub(crate) mod released_volumes;
 pub(crate) mod secrets;
 mod servers;
@@ -30,6 +31,7 @@ use crate::plan::incident::next_step::Action;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::trial::Outcome;
 use crate::plan::step::Reason;
+use crate::text::text;
 
 type Rule = fn(&Observed) -> Option<NextStep>;
 
@@ -52,7 +54,7 @@ const FAULTS: &[Rule] = &[
     init_limit::too_short,
     changes::before_going_back,
     changes::failed_update,
-    servers::quota,
+    obstacles::rejected_pod,
     disks::denied_writes,
     servers::replaceable,
     changes::leaving_server,
@@ -60,7 +62,7 @@ const FAULTS: &[Rule] = &[
     servers::hung,
     edits::pod,
     objects::unsealed,
-    servers::no_room,
+    obstacles::pending_pod,
     servers::terminating_disk,
     servers::out_of_memory,
     servers::full_disk,
@@ -75,7 +77,7 @@ const OTHERS: &[Rule] = &[
     changes::curing_update,
     changes::outdated_password,
     changes::blocking_scale,
-    servers::rejected,
+    servers::deleted_claim,
     findings::stuck_server,
     findings::blocking_budget,
     findings::starting_quorum,
@@ -127,14 +129,36 @@ fn first(rules: &[Rule], seen: &Observed) -> Option<NextStep> {
     steps.find_map(|step| tried(seen, step))
 }
 
-/// Drops a step or its alternative if that has a futile command.
+/// Drops a step or its alternative if its command is futile. If a step needs a new disk that is
+/// known not to work, the cure for that takes its place.
 fn tried(seen: &Observed, mut step: NextStep) -> Option<NextStep> {
+    let obstacle = |action: &Action| {
+        action
+            .command
+            .as_ref()
+            .filter(|it| obstacles::needs_new_disk(it))?;
+        obstacles::before_new_disk(seen)
+    };
     let is_futile = |action: &Action| {
         let command = action.command.as_ref();
         command.is_some_and(|it| trial::outcome(seen, it) == Outcome::Futile)
     };
-    step.alternative.take_if(|it| is_futile(it));
-    (!is_futile(&step.action)).then_some(step)
+    step.alternative
+        .take_if(|it| is_futile(it) || obstacle(it).is_some());
+    if is_futile(&step.action) {
+        return None;
+    }
+    let Some(mut cure) = obstacle(&step.action) else {
+        return Some(step);
+    };
+    // The servers cannot move to other disks while a pod may still run on a lost node.
+    if cure.action.command.is_none() {
+        cure = servers::node_down(seen).unwrap_or(cure);
+    }
+    if cure.cause != step.cause {
+        cure.cause = text!("{}, and {}", step.cause, cure.cause);
+    }
+    Some(cure)
 }
 
 /// Returns a server that the wait depends on, and that will not come back by itself.

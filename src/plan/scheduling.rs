@@ -15,6 +15,7 @@ use k8s_openapi::api::core::v1::Taint;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::placement::ZONE;
 use crate::ensemble::object_fields::label;
+use crate::ensemble::settings::definition::PodPart;
 use crate::ensemble::settings::servers::STORAGE_CLASS;
 use crate::manifest;
 use crate::plan::quota_room::millis;
@@ -104,10 +105,7 @@ pub(crate) fn obstacle(pod: &PodSpec, node: &Node) -> Option<&'static str> {
         effect: "NoSchedule".to_owned(),
         ..Taint::default()
     };
-    let mut selector = pod.node_selector.iter().flatten();
-    if !selector.all(|(key, value)| label(&node.metadata, key) == Some(value.as_str()))
-        || !has_affinity(pod, node)
-    {
+    if !is_selected(pod, node) {
         Some("does not match its node selector or affinity")
     } else if spec.unschedulable == Some(true) && !tolerates(pod, &cordon) {
         Some("is cordoned")
@@ -116,6 +114,33 @@ pub(crate) fn obstacle(pod: &PodSpec, node: &Node) -> Option<&'static str> {
     } else {
         (!fits(pod, node)).then_some("is too small for its resource requests")
     }
+}
+
+fn is_selected(pod: &PodSpec, node: &Node) -> bool {
+    let mut selector = pod.node_selector.iter().flatten();
+    selector.all(|(key, value)| label(&node.metadata, key) == Some(value.as_str()))
+        && has_affinity(pod, node)
+}
+
+/// Returns the taints that keep a pod off a node, apart from those that only reflect its condition.
+pub(crate) fn lasting_taints<'a>(pod: &PodSpec, node: &'a Node) -> Vec<&'a Taint> {
+    let all = node.spec.iter().flat_map(|it| it.taints.iter().flatten());
+    all.filter(|it| !it.key.starts_with("node.kubernetes.io/") && !tolerates(pod, it))
+        .collect()
+}
+
+/// Returns the part of a pod that rules out all of these nodes, even once they are ready and have room.
+pub(crate) fn mismatch<'a>(
+    pod: &PodSpec,
+    nodes: impl IntoIterator<Item = &'a Node>,
+) -> Option<PodPart> {
+    let parts = nodes.into_iter().map(|node| match is_selected(pod, node) {
+        true => lasting_taints(pod, node)
+            .first()
+            .map(|_| PodPart::Tolerations),
+        false => Some(PodPart::NodeSelector),
+    });
+    parts.collect::<Option<Vec<PodPart>>>()?.into_iter().max()
 }
 
 /// Whether every node that suits the pod `old` is sure to suit `new`.

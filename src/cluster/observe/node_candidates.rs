@@ -1,6 +1,7 @@
 //! Finds the nodes that can mount the disks of unschedulable pods, because the scheduler only
 //! counts nodes. No printed Role may read nodes or volumes, so those are optional.
-//! Also finds a quota that has no room for a helper pod.
+//! Also reads what the cluster offers to a new pod and claim, and finds a quota that has no room for
+//! a helper pod.
 
 use std::collections::BTreeMap;
 
@@ -14,6 +15,8 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
+use crate::cluster::observe::cluster_inventory::free_volumes;
+use crate::cluster::observe::cluster_inventory::storage_classes;
 use crate::cluster::observe::failure_causes::explain_pod;
 use crate::cluster::observe::failure_causes::unlisted_claim;
 use crate::cluster::observe::placement::all_nodes;
@@ -30,6 +33,29 @@ use crate::plan::scheduling;
 
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 
+/// Reads the nodes and the StorageClasses.
+pub(crate) async fn add_offers(cluster: &Cluster, seen: &mut Observed) {
+    let (nodes, classes) = futures::join!(all_nodes(cluster), storage_classes(cluster));
+    seen.inspection.nodes = nodes.map_or(Fact::Unknown, |it| Fact::Known(it.into()));
+    let (Ok(mut classes), Some(ensemble)) = (classes, seen.ensemble()) else {
+        return;
+    };
+    // A cluster without any StorageClass gets its volumes from an administrator, as they are needed.
+    let class = ensemble.named_storage_class();
+    let is_missing = !ensemble.is_ephemeral()
+        && !classes.is_empty()
+        && scheduling::storage_class_problem(class, &classes).is_some();
+    seen.inspection.lacks_storage_class = if is_missing {
+        let free = free_volumes(cluster, class).await;
+        free.map_or(Fact::Unknown, |it| Fact::Known(it == 0))
+    } else {
+        Fact::Known(false)
+    };
+    classes.sort_by_key(|(_, is_default)| !is_default);
+    let names = classes.into_iter().map(|(name, _)| name);
+    seen.inspection.storage_classes = Fact::Known(names.collect());
+}
+
 pub(crate) async fn add_node_candidates(cluster: &Cluster, seen: &mut Observed) {
     let helper = restore_helper(cluster, seen).await;
     seen.inspection.restore_helper = helper.as_ref().map_or(Fact::Unknown, |helper| {
@@ -44,14 +70,18 @@ pub(crate) async fn add_node_candidates(cluster: &Cluster, seen: &mut Observed) 
         .chain(&helper)
         .filter(|it| it.scheduler_message(seen).is_some());
     let pending: Vec<ServerId> = pending.map(|it| it.id).collect();
+    let is_down = |it: &Member| it.is_in_trouble(seen) || it.root_cause(seen).is_some();
+    if !pending.is_empty() || !seen.losing_disks().is_empty() || seen.members.values().any(is_down)
+    {
+        Box::pin(add_offers(cluster, seen)).await;
+    }
     if pending.is_empty() {
         return;
     }
-    let (claims, nodes) = futures::join!(
-        cluster.list_all::<PersistentVolumeClaim>(),
-        all_nodes(cluster)
-    );
-    let Ok(claims) = claims else { return };
+    let Ok(claims) = cluster.list_all::<PersistentVolumeClaim>().await else {
+        return;
+    };
+    let nodes = seen.inspection.nodes.known();
     let volumes = Api::<PersistentVolume>::all(cluster.client.clone());
     let mut all = BTreeMap::new();
     for id in pending {
@@ -60,7 +90,7 @@ pub(crate) async fn add_node_candidates(cluster: &Cluster, seen: &mut Observed) 
             Some(name) => volumes.get(name).await.ok(),
             None => Some(PersistentVolume::default()),
         };
-        let nodes = nodes.as_ref().ok().zip(volume).map(|(nodes, volume)| {
+        let nodes = nodes.zip(volume).map(|(nodes, volume)| {
             let near = nodes.iter().filter(|it| scheduling::can_mount(&volume, it));
             near.map(state).collect()
         });

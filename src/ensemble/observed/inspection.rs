@@ -4,6 +4,9 @@
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use k8s_openapi::api::core::v1::Node;
 
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
@@ -82,6 +85,12 @@ pub(crate) struct Inspection {
     pub(crate) bound_disks: Option<Result<Vec<ServerId>, String>>,
     /// The zone of each server's node, if it has one.
     pub(crate) zones: Fact<BTreeMap<ServerId, String>>,
+    /// The cluster's nodes. Fetched only if a server is in trouble or needs a new disk.
+    pub(crate) nodes: Fact<Arc<[Node]>>,
+    /// The StorageClasses, with the default one first. Fetched with the nodes.
+    pub(crate) storage_classes: Fact<Vec<String>>,
+    /// Whether a new claim would find neither its StorageClass nor a free volume.
+    pub(crate) lacks_storage_class: Fact<bool>,
     /// The nodes that each unschedulable server could use.
     pub(crate) node_candidates: Fact<BTreeMap<ServerId, NodeCandidates>>,
     /// The objects that differ from the settings. Fetched only if a server is in trouble.

@@ -5,6 +5,8 @@ pub(crate) mod persistent_volumes;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use k8s_openapi::api::core::v1::Toleration;
+
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::labels::MANAGER;
@@ -20,6 +22,8 @@ pub(crate) struct LiveObjects {
     pub(crate) mounts: BTreeMap<ServerId, DataMount>,
     /// The labels of each server's current pod.
     pub(crate) pod_labels: BTreeMap<ServerId, Labels>,
+    /// The tolerations of the pods, to which admission may have added some.
+    pub(crate) tolerations: Vec<Toleration>,
     /// A Service that selects a server's pod, but would not select its next one.
     pub(crate) deselecting_services: BTreeMap<ServerId, String>,
     /// Whether the ensemble's own disruption budget selects the servers.

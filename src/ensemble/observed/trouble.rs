@@ -9,6 +9,7 @@ pub(crate) mod error_cause_extraction;
 pub(crate) mod error_patterns;
 pub(crate) mod exception;
 mod image_pull;
+pub(crate) mod obstacle;
 mod pending;
 mod pod;
 pub(crate) mod root_cause;

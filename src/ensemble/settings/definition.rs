@@ -22,6 +22,32 @@ pub(crate) struct Setting {
     pub(crate) secrecy: Secrecy,
     /// Judges the change of this setting from the first ensemble to the second, if the values differ.
     pub(crate) effect: fn(&Ensemble, &Ensemble) -> Effect,
+    /// The parts of a pod or a claim that it decides. `status` offers to change it if the cluster
+    /// objects to one of them.
+    pub(crate) controls: &'static [PodPart],
+}
+
+/// A part of a server's pod or claim that asks something of the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PodPart {
+    Image,
+    PullPolicy,
+    PullSecrets,
+    ClaimSize,
+    ClaimClass,
+    CpuRequest,
+    CpuLimit,
+    Memory,
+    AntiAffinity,
+    TopologySpread,
+    NodeSelector,
+    Tolerations,
+    PriorityClass,
+    Labels,
+    Annotations,
+    ServiceAccount,
+    /// The containers, volumes and security context that a pod template adds.
+    Additions,
 }
 
 /// The type of the field. The flag of a list or a map can be repeated.

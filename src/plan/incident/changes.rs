@@ -1,12 +1,15 @@
 //! The next steps that finish an interrupted change, such as `update` or `scale`, or go back from
 //! it. Holds the time within which a server with working settings must join.
 
-use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
+use crate::ensemble::settings;
+use crate::ensemble::settings::definition::PodPart;
+use crate::ensemble::settings::pods::POD_TEMPLATE;
+use crate::ensemble::settings::servers::CONFIG;
 use crate::plan::durable_majority_checks::affected_voters;
 use crate::plan::incident::commands;
 use crate::plan::incident::disks;
@@ -110,25 +113,29 @@ fn broken_by_update(seen: &Observed) -> Option<&Member> {
         seen.update_progress()
             .is_some_and(|all| all.down_before.contains(&it.id))
     };
-    // The scheduler and quotas do not read `zoo.cfg`.
-    let may_need_room = *now
-        != Ensemble {
-            config: now.config.clone(),
-            ..before.clone()
-        };
+    // Kubernetes does not read `zoo.cfg`, and objects only to the parts that its message names.
+    let may_cause = |part: Option<PodPart>| {
+        settings::differing(before, now).any(|it| match part {
+            Some(part) => it.controls.contains(&part) || it.name == POD_TEMPLATE,
+            None => it.name != CONFIG,
+        })
+    };
     let mut down = seen.updated_members().filter(|it| !it.serves_clients());
-    down.find(|member| match member.root_cause(seen) {
-        Some(RootCause::OutOfMemory) => {
-            now.memory < before.memory
-                || now.effective_heap_mebibytes() < before.effective_heap_mebibytes()
-        }
-        Some(RootCause::NoRoom(_) | RootCause::Quota(_) | RootCause::NodeUnknown(_)) => {
-            is_unproven && !was_down(member) && may_need_room
-        }
-        Some(_) => false,
-        None if member.has_bad_disk(seen) => false,
-        None => member.is_stuck(seen) || is_unproven && is_late(member) && !has_other_cause,
-    })
+    down.find(
+        |member| match (member.root_cause(seen), member.obstacle(seen)) {
+            (None, Some(obstacle)) => may_cause(obstacle.part),
+            (Some(RootCause::OutOfMemory), _) => {
+                now.memory < before.memory
+                    || now.effective_heap_mebibytes() < before.effective_heap_mebibytes()
+            }
+            (Some(RootCause::NoRoom(_) | RootCause::Quota(_) | RootCause::NodeUnknown(_)), _) => {
+                is_unproven && !was_down(member) && may_cause(None)
+            }
+            (Some(_), _) => false,
+            _ if member.has_bad_disk(seen) => false,
+            _ => member.is_stuck(seen) || is_unproven && is_late(member) && !has_other_cause,
+        },
+    )
 }
 
 pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {

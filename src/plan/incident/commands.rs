@@ -134,10 +134,8 @@ pub(super) fn abandon_scale(seen: &Observed) -> Option<Text> {
 /// A cure cannot wait for a commit, so this is a command even if a file manages the ensemble.
 pub(super) fn update(seen: &Observed, change: &SettingChange) -> Option<Text> {
     let command = change.command(&seen.name);
-    progressing(
-        seen,
-        command.arg_if(seen.is_moving_disks(), "--replace-disks"),
-    )
+    let continues_move = seen.is_moving_disks() && !command.line().contains("--replace-disks");
+    progressing(seen, command.arg_if(continues_move, "--replace-disks"))
 }
 
 /// Also names the servers that have no disk, such as those that a scale has yet to start.

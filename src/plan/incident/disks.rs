@@ -22,6 +22,7 @@ use crate::plan::incident::commands;
 use crate::plan::incident::findings;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::objects;
+use crate::plan::incident::obstacles;
 use crate::plan::incident::servers;
 use crate::plan::incident::volume_commands;
 use crate::plan::members::unfinished::has_pending_joiner;
@@ -163,8 +164,8 @@ fn prepare(seen: &Observed) -> Option<NextStep> {
     let room = [
         servers::stopped,
         servers::cordoned,
-        servers::quota,
-        servers::no_room,
+        obstacles::rejected_pod,
+        obstacles::pending_pod,
     ];
     objects::missing(seen).or_else(|| {
         room.iter()

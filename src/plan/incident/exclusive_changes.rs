@@ -12,6 +12,7 @@ use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::plan::incident::commands;
 use crate::plan::incident::lost_quorum;
 use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::obstacles;
 use crate::plan::incident::servers;
 
 /// The way that keeps the data comes first. A quorum repair keeps it too, so it is undone only if
@@ -105,7 +106,7 @@ fn obstacle(seen: &Observed) -> Option<NextStep> {
     };
     let rules: [fn(&Observed) -> Option<NextStep>; _] = [
         servers::cordoned,
-        servers::no_room,
+        obstacles::pending_pod,
         |seen: &Observed| servers::unknown_node(seen, servers::stranded_claim),
         servers::stranded_claim,
         servers::node_down,

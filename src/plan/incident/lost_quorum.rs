@@ -148,7 +148,7 @@ fn is_displaced(member: &Member, seen: &Observed) -> bool {
 /// because a repair must mount its disk.
 pub(super) fn unless_curable(seen: &Observed) -> Option<NextStep> {
     let is_curable = |it: &Member| match it.root_cause(seen) {
-        None => it.has_bad_disk(seen),
+        None => it.has_bad_disk(seen) || it.obstacle(seen).is_some(),
         Some(
             RootCause::NoStatefulSet
             | RootCause::NodeGone(_)

@@ -47,14 +47,20 @@ pub(crate) struct NextStep {
     pub(crate) is_confirmed: bool,
 }
 
+impl Action {
+    pub(crate) fn new(description: impl Into<Text>, command: impl Into<Text>) -> Self {
+        Self {
+            description: description.into(),
+            command: command.into().non_empty(),
+        }
+    }
+}
+
 impl NextStep {
     pub(crate) fn new(cause: impl Into<Text>, action: impl Into<Text>) -> Self {
         Self {
             cause: cause.into(),
-            action: Action {
-                description: action.into(),
-                command: None,
-            },
+            action: Action::new(action, Text::default()),
             alternative: None,
             symptoms: Vec::new(),
             servers: BTreeSet::new(),
@@ -79,10 +85,13 @@ impl NextStep {
         description: impl Into<Text>,
         command: impl Into<Text>,
     ) -> Self {
-        self.alternative = Some(Action {
-            description: description.into(),
-            command: command.into().non_empty(),
-        });
+        self.alternative = Some(Action::new(description, command));
+        self
+    }
+
+    /// Makes the present action the alternative to this one.
+    pub(crate) fn preceded_by(mut self, action: Action) -> Self {
+        self.alternative = Some(std::mem::replace(&mut self.action, action));
         self
     }
 

@@ -1,5 +1,5 @@
 //! The next steps for servers that are down for a known root cause, such as a lost or cordoned
-//! node, a ResourceQuota, a rejected pod, a hung server, a full disk or lack of memory.
+//! node, a hung server, a full disk or lack of memory.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,6 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::observed::trouble::error_cause_extraction::is_limit_range_violation;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::suggestion::command;
@@ -20,10 +19,7 @@ use crate::plan::incident::next_step::NextStep;
 use crate::text::Text;
 use crate::text::text;
 
-const ASK: &str = "ask the cluster's administrator to";
-
-/// A StatefulSet retries a rejected pod only after up to 17 minutes.
-const RETRY: &str = "if that is done, retry the pod now";
+pub(super) const ASK: &str = "ask the cluster's administrator to";
 
 /// Returns the servers that are down for a known cause.
 fn causes(seen: &Observed) -> impl Iterator<Item = (&Member, RootCause)> {
@@ -108,7 +104,7 @@ pub(super) fn cordoned(seen: &Observed) -> Option<NextStep> {
 }
 
 /// Offers to move a server that its disk ties to a node.
-fn or_move(step: NextStep, seen: &Observed, member: &Member) -> NextStep {
+pub(super) fn or_move(step: NextStep, seen: &Observed, member: &Member) -> NextStep {
     let has_data = member.claim.as_ref().is_some_and(|it| it.marked);
     match commands::replace(seen, member.id).filter(|_| has_data) {
         Some(command) => {
@@ -126,84 +122,14 @@ fn new_disk(member: &Member) -> String {
     )
 }
 
-/// A quota comes before a replacement, whose new pod it would reject.
-pub(super) fn quota(seen: &Observed) -> Option<NextStep> {
-    causes(seen).find_map(|(member, cause)| match cause {
-        RootCause::Quota(name) => Some(lack_of_room(
-            seen,
-            member,
-            &format!("raise ResourceQuota {name}"),
-        )),
-        _ => None,
-    })
-}
-
-pub(super) fn rejected(seen: &Observed) -> Option<NextStep> {
+/// A StatefulSet retries a pod that waited for the deletion of its claim only after up to 17 minutes.
+pub(super) fn deleted_claim(seen: &Observed) -> Option<NextStep> {
     seen.members.values().find_map(|member| {
         let why = member.workload.as_ref()?.failed_create.as_ref()?;
-        let fix = member.trouble(seen).filter(|it| it.lasting)?.fix?;
-        // Otherwise the diagnosis has a cure of its own.
-        if !fix.unscoped().starts_with("kubectl describe ") {
-            return None;
-        }
-        if why.contains("is being deleted") {
-            let step = step(seen, member, "that claim is gone by now, so retry the pod");
-            return member
-                .claim
-                .is_none()
-                .then(|| step.command(recreate_command(seen)));
-        }
-        let rule = if is_limit_range_violation(why) {
-            "the namespace's LimitRange"
-        } else {
-            "the rule that rejects it"
-        };
-        let step = step(
-            seen,
-            member,
-            format!("{ASK} admit the pod, by changing {rule}"),
-        );
-        Some(step.otherwise(RETRY, recreate_command(seen)))
+        let action = "that claim is gone by now, so retry the pod";
+        (why.contains("is being deleted") && member.claim.is_none() && member.is_stuck(seen))
+            .then(|| step(seen, member, action).command(recreate_command(seen)))
     })
-}
-
-pub(super) fn no_room(seen: &Observed) -> Option<NextStep> {
-    causes(seen).find_map(|(member, cause)| match cause {
-        RootCause::NoRoom(Some(name)) => {
-            let step = lack_of_room(seen, member, &format!("make room on node {name}"));
-            Some(if step.alternative.is_some() {
-                step
-            } else {
-                or_move(step, seen, member)
-            })
-        }
-        RootCause::NoRoom(None) => Some(lack_of_room(
-            seen,
-            member,
-            "add a node, or make room on one",
-        )),
-        _ => None,
-    })
-}
-
-fn lack_of_room(seen: &Observed, member: &Member, request: &str) -> NextStep {
-    let request = format!("{ASK} {request}; the server then starts by itself");
-    let is_listed = seen
-        .committed()
-        .is_some_and(|it| it.servers.contains_key(&member.id));
-    match commands::abandon_scale(seen).filter(|_| !is_listed) {
-        Some(command) => step(
-            seen,
-            member,
-            "abandon the unfinished scale, which keeps all disks",
-        )
-        .command(command)
-        .otherwise_ask(request),
-        None if member.pod.is_none() && seen.may_be_bootstrapped() => {
-            step(seen, member, request).otherwise(RETRY, recreate_command(seen))
-        }
-        None => step(seen, member, request),
-    }
 }
 
 /// The other voters have every write, so nothing needs to be saved first. Voters have the lowest ids.

@@ -13,6 +13,7 @@ use crate::plan::assumed_objects;
 use crate::plan::conflict;
 use crate::plan::conflict::Resolution;
 use crate::plan::members::scale;
+use crate::plan::rolling::move_disks;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::restart;
 use crate::plan::rolling::update;
@@ -118,6 +119,9 @@ fn makes_progress(seen: &Observed, verb: &str, flags: &[&str]) -> Option<bool> {
             let changes = update_changes(seen, current, flags)?;
             let is_down = |id| seen.response_of(id).is_none();
             let pass = update::Pass::new(changes, seen, is_down).forced(flags.contains(&"--force"));
+            if flags.contains(&"--replace-disks") && !move_disks::can_begin(seen) {
+                return Some(false);
+            }
             let next = |seen: &Observed, run: &Run| pass.next(seen, run);
             begins(seen, &goal(Operation::Update), next)
         }

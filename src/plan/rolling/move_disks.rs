@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::plan::durable_majority_checks;
 use crate::plan::observation_queries::needs_force;
 use crate::plan::refusal::Refusal;
@@ -39,13 +40,7 @@ pub(crate) fn next(pass: &Pass, old: &OldDisks, seen: &Observed, run: &Run) -> N
         .filter(has_old_disk)
         .map(|it| it.id)
         .collect();
-    let rollout = Rollout {
-        seen,
-        targets: Targets::All.ids(seen),
-        run,
-        changes_settings: true,
-        restores_whitelist: false,
-    };
+    let rollout = rollout(seen, run);
     let is_move_announced = seen
         .change
         .as_ref()
@@ -71,6 +66,24 @@ pub(crate) fn next(pass: &Pass, old: &OldDisks, seen: &Observed, run: &Run) -> N
     }
 }
 
+fn rollout<'a>(seen: &'a Observed, run: &'a Run) -> Rollout<'a> {
+    Rollout {
+        seen,
+        targets: Targets::All.ids(seen),
+        run,
+        changes_settings: true,
+        restores_whitelist: false,
+    }
+}
+
+/// Whether a move of all disks would be accepted, or has been.
+pub(crate) fn can_begin(seen: &Observed) -> bool {
+    let run = Run::default();
+    let all = rollout(seen, &run);
+    seen.ensemble().is_some_and(|it| 3 <= it.replicas.get())
+        && refuse_if_unhealthy(&all, &all.targets).is_none()
+}
+
 /// Refuses to begin a move that would only wait for a server that is down.
 fn refuse_if_unhealthy(rollout: &Rollout<'_>, unmoved: &BTreeSet<ServerId>) -> Option<Next> {
     let seen = rollout.seen;
@@ -86,11 +99,17 @@ fn refuse_if_unhealthy(rollout: &Rollout<'_>, unmoved: &BTreeSet<ServerId>) -> O
 }
 
 /// Whether there is no point in waiting for the server to run on this disk: the claim is being
-/// deleted or has no volume, or it is new and the server cannot start.
+/// deleted or has no volume, it ties the pod to a node that is gone, or it is new and the server
+/// cannot start.
 fn has_unusable_disk(id: ServerId, seen: &Observed) -> bool {
     seen.members.get(&id).is_some_and(|member| {
+        let is_stranded = matches!(
+            member.root_cause(seen),
+            Some(RootCause::NodeGone(_) | RootCause::NodeUnknown(_))
+        );
         member.claim.as_ref().is_some_and(|claim| {
-            !claim.lasts() || claim.phase == "Pending" || !claim.marked && member.is_stuck(seen)
+            let has_failed = !claim.marked && member.is_stuck(seen);
+            !claim.lasts() || claim.phase == "Pending" || is_stranded || has_failed
         })
     })
 }

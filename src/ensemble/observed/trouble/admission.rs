@@ -7,7 +7,6 @@ use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
-use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::text::text;
@@ -32,12 +31,11 @@ impl Workload {
             return diagnose_scc_rejection(objections, seen, describe);
         }
         let fix = match error_cause_extraction::quota_name(why) {
-            Some(_) if needs_cpu_request(why, seen) => seen.cure(&CPU.set("100m")),
-            Some(quota) => command!("kubectl describe resourcequota {}", quota).into(),
+            Some(quota) => command!("kubectl describe resourcequota {}", quota),
             None if error_cause_extraction::is_limit_range_violation(why) => {
-                command!("kubectl describe limitranges").into()
+                command!("kubectl describe limitranges")
             }
-            None => describe.into(),
+            None => describe,
         };
         Trouble::lasting(format!("its pod cannot be created: {reason}"), fix)
     }
@@ -91,10 +89,4 @@ fn diagnose_scc_rejection(objections: &str, seen: &Observed, describe: Suggestio
          other flags",
     );
     Trouble::lasting(what, command!("kubectl zk delete {} --delete-data", name)).with_advice(create)
-}
-
-/// Whether a quota rejects a server of a sealed ensemble because it has no CPU request.
-fn needs_cpu_request(why: &str, seen: &Observed) -> bool {
-    let has_none = seen.ensemble().is_some_and(|it| it.cpu_request().is_none());
-    has_none && seen.sealed.is(&true) && why.contains("requests.cpu for: zookeeper-server-")
 }

@@ -79,6 +79,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             (_, new) if new.is_on() => WeakensSecurity("opens the plaintext port"),
             _ => WeakensSecurity("turns TLS off"),
         },
+        controls: &[],
     },
     Setting {
         name: TLS_SECRET,
@@ -98,6 +99,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: TLS_NAMES,
@@ -115,6 +117,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.security.tls_names.clear()),
         secrecy: Secrecy::Public,
         effect: |old, new| Disrupts.when(loses(&old.security.tls_names, &new.security.tls_names)),
+        controls: &[],
     },
     Setting {
         name: SASL,
@@ -134,6 +137,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             (true, false) => WeakensSecurity("turns SASL off"),
             _ => Disrupts,
         },
+        controls: &[],
     },
     Setting {
         name: REQUIRE_AUTH,
@@ -160,6 +164,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             (Some(_), None) => WeakensSecurity("admits clients without a login"),
             _ => Disrupts,
         },
+        controls: &[],
     },
     Setting {
         name: SERVICE_TYPE,
@@ -191,6 +196,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             ServiceType::ClusterIp => Disrupts,
             _ => WidensAccess,
         },
+        controls: &[],
     },
     Setting {
         name: Name::plural("service-annotation"),
@@ -211,6 +217,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             let effect = if loses_one { WidensAccess } else { Disrupts };
             effect.when(new.service.kind == ServiceType::LoadBalancer)
         },
+        controls: &[],
     },
     Setting {
         name: LOAD_BALANCER_SOURCE_RANGES,
@@ -237,6 +244,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             compare_sources(&ranges(old), &ranges(new), WidensAccess)
                 .when(new.service.kind == ServiceType::LoadBalancer)
         },
+        controls: &[],
     },
     Setting {
         name: NODE_PORTS,
@@ -257,6 +265,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: EXTERNAL_TRAFFIC_POLICY,
@@ -279,6 +288,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: Name::of("ip-family-policy"),
@@ -304,6 +314,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: NETWORK_POLICY,
@@ -362,6 +373,7 @@ pub(super) const SETTINGS: &[Setting] = &[
                 ),
             }
         },
+        controls: &[],
     },
     Setting {
         name: ALLOW_FROM,
@@ -388,6 +400,7 @@ pub(super) const SETTINGS: &[Setting] = &[
             )
             .when(new.network_policy)
         },
+        controls: &[],
     },
     Setting {
         name: METRICS,
@@ -404,6 +417,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
 ];
 

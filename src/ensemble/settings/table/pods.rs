@@ -14,6 +14,7 @@ use crate::ensemble::settings::definition::Flag;
 use crate::ensemble::settings::definition::Kind;
 use crate::ensemble::settings::definition::METADATA;
 use crate::ensemble::settings::definition::POD;
+use crate::ensemble::settings::definition::PodPart;
 use crate::ensemble::settings::definition::Reset;
 use crate::ensemble::settings::definition::SCHEDULING;
 use crate::ensemble::settings::definition::Secrecy;
@@ -61,6 +62,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::AntiAffinity],
     },
     Setting {
         name: TOPOLOGY_KEYS,
@@ -76,6 +78,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: Name::of("topology-spread"),
@@ -93,6 +96,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.placement.topology_spread = None),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::TopologySpread],
     },
     Setting {
         name: Name::of("node-selector"),
@@ -108,6 +112,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.placement.node_selector.clear()),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::NodeSelector],
     },
     Setting {
         name: Name::plural("toleration"),
@@ -123,6 +128,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.placement.tolerations.clear()),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::Tolerations],
     },
     Setting {
         name: Name::of("priority-class"),
@@ -136,6 +142,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.placement.priority_class = None),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::PriorityClass],
     },
     Setting {
         name: DISRUPTION_BUDGET,
@@ -153,6 +160,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         secrecy: Secrecy::Public,
         // A second budget blocks all evictions, and without one a drain can end the quorum.
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: RUN_AS_USER,
@@ -173,6 +181,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: SHUTDOWN_DELAY,
@@ -194,6 +203,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         }),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: Name::plural("label"),
@@ -209,6 +219,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.labels.clear()),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: Name::plural("annotation"),
@@ -224,6 +235,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.annotations.clear()),
         secrecy: Secrecy::Confidential("/annotations"),
         effect: |_, _| Harmless,
+        controls: &[],
     },
     Setting {
         name: Name::plural("pod-label"),
@@ -235,6 +247,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.pod_labels.clear()),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::Labels],
     },
     Setting {
         name: Name::plural("pod-annotation"),
@@ -246,6 +259,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.pod_annotations.clear()),
         secrecy: Secrecy::Confidential("/podAnnotations"),
         effect: |_, _| Disrupts,
+        controls: &[PodPart::Annotations],
     },
     // The account is stored, shown and judged as a part of the pod template.
     Setting {
@@ -265,6 +279,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::ServiceAccount],
     },
     Setting {
         name: POD_TEMPLATE,
@@ -281,6 +296,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.pod_template = None),
         secrecy: Secrecy::Confidential("/podTemplate"),
         effect: |_, _| Disrupts,
+        controls: &[PodPart::NodeSelector, PodPart::Additions],
     },
 ];
 

@@ -19,6 +19,7 @@ use crate::ensemble::settings::definition::Flag;
 use crate::ensemble::settings::definition::JVM;
 use crate::ensemble::settings::definition::Kind;
 use crate::ensemble::settings::definition::POD;
+use crate::ensemble::settings::definition::PodPart;
 use crate::ensemble::settings::definition::Reset;
 use crate::ensemble::settings::definition::SERVER;
 use crate::ensemble::settings::definition::Secrecy;
@@ -66,6 +67,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: of_size,
+        controls: &[],
     },
     Setting {
         name: OBSERVERS,
@@ -77,6 +79,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: of_size,
+        controls: &[],
     },
     Setting {
         name: IMAGE,
@@ -92,6 +95,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("The plugin's default", |it| it.image = DEFAULT_IMAGE.into()),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::Image],
     },
     Setting {
         name: Name::of("image-pull-policy"),
@@ -114,6 +118,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("Kubernetes' default", |it| it.image_pull_policy = None),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::PullPolicy],
     },
     Setting {
         name: Name::plural("image-pull-secret"),
@@ -125,6 +130,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.image_pull_secrets.clear()),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::PullSecrets],
     },
     Setting {
         name: STORAGE,
@@ -136,6 +142,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::ClaimSize],
     },
     Setting {
         name: STORAGE_CLASS,
@@ -147,6 +154,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::ClaimClass],
     },
     Setting {
         name: EPHEMERAL,
@@ -169,6 +177,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: CPU,
@@ -186,6 +195,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.set_cpu_request(None)),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::CpuRequest],
     },
     Setting {
         name: CPU_LIMIT,
@@ -197,6 +207,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.cpu_limit = None),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::CpuLimit],
     },
     Setting {
         name: MEMORY,
@@ -209,6 +220,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("1Gi", |it| it.memory = default_memory()),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[PodPart::Memory],
     },
     Setting {
         name: HEAP,
@@ -220,6 +232,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("60 % of the memory", |it| it.heap = None),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: JVM_FLAGS,
@@ -231,6 +244,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("None", |it| it.jvm_flags.clear()),
         secrecy: Secrecy::Confidential("/jvmFlags"),
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: LOG_LEVEL,
@@ -249,6 +263,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("info", |it| it.log_level = None),
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
     },
     Setting {
         name: CONFIG,
@@ -260,6 +275,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::To("The plugin's defaults", |it| it.config.clear()),
         secrecy: Secrecy::Confidential("/config"),
         effect: |_, _| Disrupts,
+        controls: &[],
     },
 ];
 

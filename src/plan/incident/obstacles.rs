@@ -1,0 +1,262 @@
+//! The two cures for a pod that Kubernetes does not admit, schedule, provision or start: the setting
+//! to change, with a value that the cluster offers or a placeholder, and the request to an
+//! administrator. It also foresees an obstacle to a pod or a claim that does not exist yet.
+
+use std::collections::BTreeMap;
+
+use k8s_openapi::api::core::v1::Node;
+use k8s_openapi::api::core::v1::PodSpec;
+use serde_json::Value;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::notation::Consent::ReplaceDisks;
+use crate::ensemble::observed::trouble::obstacle::Obstacle;
+use crate::ensemble::observed::trouble::root_cause::RootCause;
+use crate::ensemble::setting_change::SettingChange;
+use crate::ensemble::settings;
+use crate::ensemble::settings::definition::Kind;
+use crate::ensemble::settings::definition::PodPart;
+use crate::ensemble::settings::definition::Setting;
+use crate::health::finding::recreate_command;
+use crate::manifest::pod::first_template;
+use crate::plan::incident::commands;
+use crate::plan::incident::next_step::Action;
+use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::servers;
+use crate::plan::incident::servers::ASK;
+use crate::plan::incident::trial;
+use crate::plan::scheduling;
+use crate::text::Text;
+use crate::text::text;
+
+/// A rejected pod comes before a replacement, whose new pod would be rejected too.
+pub(super) fn rejected_pod(seen: &Observed) -> Option<NextStep> {
+    let mut members = seen.members.values().filter(|it| it.pod.is_none());
+    members.find_map(|it| of_server(seen, it))
+}
+
+pub(super) fn pending_pod(seen: &Observed) -> Option<NextStep> {
+    let mut members = seen.members.values().filter(|it| it.pod.is_some());
+    members.find_map(|it| of_server(seen, it))
+}
+
+fn of_server(seen: &Observed, member: &Member) -> Option<NextStep> {
+    let obstacle = member.obstacle(seen)?;
+    // Such a diagnosis knows the exact cure.
+    let fix = member.trouble(seen).and_then(|it| it.fix);
+    if fix.is_some_and(|it| !trial::only_reads(&it)) {
+        return None;
+    }
+    let mut request = text!(
+        "{ASK} {}; the server then starts by itself",
+        obstacle.request
+    );
+    if member.pod.is_none() && seen.may_be_bootstrapped() {
+        // A StatefulSet retries a rejected pod only after up to 17 minutes.
+        request += text!(", or at once with: {}", recreate_command(seen));
+    }
+    let step = servers::step(seen, member, request);
+    let is_listed = seen
+        .committed()
+        .is_some_and(|it| it.servers.contains_key(&member.id));
+    if let Some(command) = commands::abandon_scale(seen).filter(|_| !is_listed) {
+        let abandon = Action::new(
+            "abandon the unfinished scale, which keeps all disks",
+            command,
+        );
+        return Some(step.preceded_by(abandon));
+    }
+    let is_pinned = matches!(member.root_cause(seen), Some(RootCause::NoRoom(Some(_))));
+    let moved = servers::or_move(step.clone(), seen, member);
+    if is_pinned && obstacle.is_shortage && moved.alternative.is_some() {
+        return Some(moved);
+    }
+    Some(with_own_cure(step, seen, &obstacle, Some(member)))
+}
+
+/// Returns the step for whatever is known to keep a server from starting on a new disk.
+pub(crate) fn before_new_disk(seen: &Observed) -> Option<NextStep> {
+    let ensemble = seen.ensemble()?;
+    if seen.inspection.lacks_storage_class.is(&true) {
+        let class = ensemble.named_storage_class();
+        let cause = match class {
+            Some(class) => format!("there is no StorageClass {class} for a new disk"),
+            None => "there is no default StorageClass for a new disk".to_owned(),
+        };
+        return Some(foreseen(seen, cause, &Obstacle::of_missing_class(class)));
+    }
+    before_new_pod(seen, seen.inspection.nodes.known()?.iter())
+}
+
+/// Returns the step for a pod template that suits none of these nodes.
+pub(crate) fn before_new_pod<'a>(
+    seen: &Observed,
+    nodes: impl IntoIterator<Item = &'a Node>,
+) -> Option<NextStep> {
+    let part = scheduling::mismatch(&next_pod(seen, seen.ensemble()?), nodes)?;
+    let cause = match part {
+        PodPart::Tolerations => {
+            "every node that a new pod could use has a taint that it does not tolerate"
+        }
+        _ => "no node that a new pod could use has the labels that it asks for",
+    };
+    Some(foreseen(
+        seen,
+        cause.to_owned(),
+        &Obstacle::of_nodes(Some(part), None),
+    ))
+}
+
+fn foreseen(seen: &Observed, cause: String, obstacle: &Obstacle) -> NextStep {
+    let step = NextStep::new(cause, format!("{ASK} {}", obstacle.request));
+    with_own_cure(step, seen, obstacle, None)
+}
+
+fn next_pod(seen: &Observed, ensemble: &Ensemble) -> PodSpec {
+    let mut pod = first_template(ensemble).spec.unwrap_or_default();
+    let tolerations = pod.tolerations.get_or_insert_default();
+    tolerations.extend_from_slice(&seen.objects.tolerations);
+    pod
+}
+
+/// Adds the change of a setting to an administrator's step. It comes first unless it costs the
+/// servers resources or their separation.
+fn with_own_cure(
+    mut step: NextStep,
+    seen: &Observed,
+    obstacle: &Obstacle,
+    member: Option<&Member>,
+) -> NextStep {
+    match own_cure(seen, obstacle, member) {
+        Some(cure) if !obstacle.is_shortage => step.preceded_by(cure),
+        cure => {
+            step.alternative = cure;
+            step
+        }
+    }
+}
+
+fn own_cure(seen: &Observed, obstacle: &Obstacle, member: Option<&Member>) -> Option<Action> {
+    let (ensemble, part) = (seen.ensemble()?, obstacle.part?);
+    let stated = settings::controlling(part).find_map(|it| Some((it, value(it, ensemble)?)));
+    let (setting, mut words) = match stated {
+        Some((it, _)) if it.kind == Kind::Object => (it, text!("change {}", it.name)),
+        Some((it, value)) => (it, text!("change {}, which is {value}", it.name)),
+        None => {
+            let setting = settings::controlling(part).next()?;
+            (setting, text!("set {}", setting.name))
+        }
+    };
+    let offered = match &obstacle.allowed {
+        Some(value) => Some(setting.name.set(value)),
+        None => offer(seen, ensemble, setting, member),
+    };
+    let mut change = offered.unwrap_or_else(|| {
+        let placeholder = setting.flag.value_name.unwrap_or_default();
+        words += format!(", with a value of your choice for {placeholder}");
+        match setting.kind {
+            Kind::Map => setting.name.set_entry("KEY", "VALUE"),
+            _ => setting.name.set(placeholder),
+        }
+    });
+    if matches!(part, PodPart::ClaimClass | PodPart::ClaimSize) {
+        change = change.with(ReplaceDisks);
+        words += ", which moves every server to a new disk";
+    }
+    if seen.applied_record().is_some() {
+        words += text!("; also {}", seen.advice(&change));
+    }
+    Some(Action::new(words, commands::update(seen, &change)?))
+}
+
+/// Returns the value of a setting as its flag takes it, if it has one.
+fn value(setting: &Setting, ensemble: &Ensemble) -> Option<String> {
+    let word = |it: &Value| it.as_str().map_or_else(|| it.to_string(), str::to_owned);
+    let words: Vec<String> = match setting.redacted(&(setting.value)(ensemble)) {
+        Value::Null => Vec::new(),
+        Value::Array(items) => items.iter().map(word).collect(),
+        Value::Object(entries) => (entries.iter())
+            .map(|(key, it)| format!("{key}={}", word(it)))
+            .collect(),
+        other => vec![word(&other)],
+    };
+    (!words.is_empty()).then(|| words.join(", "))
+}
+
+/// Returns a change with which the setting asks only for what the cluster has.
+fn offer(
+    seen: &Observed,
+    ensemble: &Ensemble,
+    setting: &Setting,
+    member: Option<&Member>,
+) -> Option<SettingChange> {
+    let (name, pod) = (setting.name, next_pod(seen, ensemble));
+    match setting.controls {
+        [
+            PodPart::AntiAffinity
+            | PodPart::TopologySpread
+            | PodPart::PriorityClass
+            | PodPart::PullPolicy,
+        ] => value(setting, ensemble).map(|_| name.unset()),
+        [PodPart::ClaimClass] => {
+            let present = ensemble.named_storage_class();
+            let mut classes = seen.inspection.storage_classes.known_items();
+            let other = classes.find(|it| Some(it.as_str()) != present);
+            // Without a name, the default class is the one that has failed, if there is one.
+            let is_known = present.is_some() || seen.inspection.lacks_storage_class.is(&true);
+            other.filter(|_| is_known).map(|it| name.set(it))
+        }
+        [PodPart::NodeSelector] => suiting_most_nodes(seen, member, |node| {
+            let selector = ensemble.placement.node_selector.iter();
+            let edits = selector.filter_map(|(key, wanted)| {
+                match node.metadata.labels.as_ref().and_then(|it| it.get(key)) {
+                    Some(value) => (value != wanted).then(|| name.set_entry(key, value)),
+                    None => Some(name.remove_entry(key)),
+                }
+            });
+            let is_open = scheduling::lasting_taints(&pod, node).is_empty();
+            is_open.then(|| edits.collect())
+        }),
+        [PodPart::Tolerations] => suiting_most_nodes(seen, member, |node| {
+            let present = (setting.value)(ensemble);
+            let present = present.as_array()?.iter().filter_map(Value::as_str);
+            let taints = scheduling::lasting_taints(&pod, node);
+            let all = present.chain(taints.iter().map(|it| it.key.as_str()));
+            (scheduling::mismatch(&pod, [node])? == PodPart::Tolerations)
+                .then(|| name.set_list(all))
+        }),
+        _ => None,
+    }
+}
+
+/// Returns the change that the most nodes ask for, of those that can mount the server's disk.
+fn suiting_most_nodes(
+    seen: &Observed,
+    member: Option<&Member>,
+    change: impl Fn(&Node) -> Option<SettingChange>,
+) -> Option<SettingChange> {
+    let near = member.and_then(|it| seen.inspection.node_candidates.get(&it.id)?.nodes.as_ref());
+    let can_mount = |node: &&Node| {
+        near.is_none_or(|all| {
+            all.iter()
+                .any(|it| Some(&it.name) == node.metadata.name.as_ref())
+        })
+    };
+    let mut counts: BTreeMap<SettingChange, usize> = BTreeMap::new();
+    let nodes = seen.inspection.nodes.known()?.iter().filter(can_mount);
+    for change in nodes.filter_map(change).filter(|it| !it.is_empty()) {
+        *counts.entry(change).or_default() += 1;
+    }
+    Some(counts.into_iter().max_by_key(|(_, count)| *count)?.0)
+}
+
+/// Whether a command gives a server a new disk.
+pub(super) fn needs_new_disk(command: &Text) -> bool {
+    let line = command.unscoped();
+    let words = ["kubectl zk replace ", " --quorum", "kubectl zk restore "];
+    words.iter().any(|it| line.contains(it))
+        && !line.contains("--undo")
+        && !line.contains("--secrets-only")
+}
