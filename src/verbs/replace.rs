@@ -52,6 +52,7 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
+use crate::workflow::admission::next_pods;
 use crate::workflow::change::Change;
 use crate::workflow::change::Phases;
 use crate::workflow::change::Preview;
@@ -174,6 +175,10 @@ impl Replace<'_> {
 impl Phases for Replace<'_> {
     async fn check(&self, preview: &Preview) -> Result<(), Error> {
         let (ui, id) = (self.context.ui, self.args.id);
+        let mut steps = preview.plan.steps.iter();
+        if steps.any(|it| matches!(it, Step::Empty { .. })) {
+            Box::pin(next_pods::require_new_disk(self.context, &preview.seen)).await?;
+        }
         if let Some(leader) = stale_leader_of(&preview.seen, id) {
             ui.status(&format!(
                 "server {id} is stale: the tree of server {leader} is first saved in the \

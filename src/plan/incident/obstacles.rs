@@ -11,6 +11,7 @@ use serde_json::Value;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::notation::Consent::ReplaceDisks;
 use crate::ensemble::observed::trouble::obstacle::Obstacle;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
@@ -79,7 +80,10 @@ fn of_server(seen: &Observed, member: &Member) -> Option<NextStep> {
 /// Returns the step for whatever is known to keep a server from starting on a new disk.
 pub(crate) fn before_new_disk(seen: &Observed) -> Option<NextStep> {
     let ensemble = seen.ensemble()?;
-    if seen.inspection.lacks_storage_class.is(&true) {
+    // A restore writes to the first disk, and replaces only the others.
+    let keeps_disk = ensemble.roles().len() == 1
+        && (seen.claim_of(ServerId::any(1))).is_some_and(|it| it.lasts() && it.phase == "Bound");
+    if seen.inspection.lacks_storage_class.is(&true) && !keeps_disk {
         let class = ensemble.named_storage_class();
         let cause = match class {
             Some(class) => format!("there is no StorageClass {class} for a new disk"),
@@ -87,7 +91,9 @@ pub(crate) fn before_new_disk(seen: &Observed) -> Option<NextStep> {
         };
         return Some(foreseen(seen, cause, &Obstacle::of_missing_class(class)));
     }
-    before_new_pod(seen, seen.inspection.nodes.known()?.iter())
+    // If no server has a node, an autoscaler may add one as soon as a pod is free to use it.
+    let nodes = seen.inspection.nodes.known()?;
+    before_new_pod(seen, nodes.iter()).filter(|_| !seen.nodes().is_empty())
 }
 
 /// Returns the step for a pod template that suits none of these nodes.

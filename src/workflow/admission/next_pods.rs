@@ -1,5 +1,6 @@
 //! Checks what the kubelet and the scheduler would say of the pods that replace serving ones.
-//! It refuses a contradictory security context, and finds a pod that fits no node.
+//! It refuses a contradictory security context, and a pod or claim that the cluster no longer
+//! suits. It also finds a pod that fits no node.
 
 use k8s_openapi::api::core::v1::Node;
 use k8s_openapi::api::core::v1::PersistentVolume;
@@ -7,10 +8,12 @@ use k8s_openapi::api::core::v1::Pod;
 
 use crate::cluster::Fault;
 use crate::cluster::change::admission_dry_run;
+use crate::cluster::observe::node_candidates::add_offers;
 use crate::cluster::observe::placement::all_nodes;
 use crate::cluster::observe::placement::bound_volumes;
 use crate::cluster::observe::placement::first_nodes;
 use crate::engine::Context;
+use crate::engine::incident_hints::with_step;
 use crate::engine::pod_references;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
@@ -19,6 +22,10 @@ use crate::ensemble::ServerId;
 use crate::ensemble::object_fields::label;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::obstacles::before_new_disk;
+use crate::plan::incident::obstacles::before_new_pod;
 use crate::plan::scheduling;
 use crate::text::text;
 
@@ -102,6 +109,40 @@ fn root_container(pod: &Pod) -> Option<&str> {
             && own.run_as_non_root.or(shared.run_as_non_root) == Some(true)
     });
     found.map(|it| it.name.as_str())
+}
+
+/// Refuses to delete a claim if its successor is known to get no volume, or its pod no node.
+pub(crate) async fn require_new_disk(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
+    let mut seen = Box::new(seen.clone());
+    Box::pin(add_offers(context.cluster, &mut seen)).await;
+    before_new_disk(&seen).map_or(Ok(()), |it| Err(refusal(it)))
+}
+
+/// Refuses to stop a server if the cluster has ceased to suit a part of its pod that the change
+/// keeps. An autoscaler may still add a node for a new demand.
+pub(super) async fn require_suitable_node(
+    context: &Context<'_>,
+    seen: &Observed,
+    pods: &[NextPod],
+) -> Result<(), Error> {
+    let mut seen = Box::new(seen.clone());
+    Box::pin(add_offers(context.cluster, &mut seen)).await;
+    let volumes = bound_volumes(context.cluster, &seen)
+        .await
+        .unwrap_or_default();
+    let obstacle = pods.iter().find_map(|next| {
+        let volume = volumes.iter().find(|it| it.0 == next.id && next.keeps_disk);
+        let nodes = seen.inspection.nodes.known()?.iter();
+        let near = nodes.filter(|node| volume.is_none_or(|it| scheduling::can_mount(&it.1, node)));
+        scheduling::mismatch(next.pod.spec.as_ref()?, near.clone())?;
+        before_new_pod(&seen, near)
+    });
+    obstacle.map_or(Ok(()), |it| Err(refusal(it)))
+}
+
+fn refusal(step: NextStep) -> Error {
+    let text = "nothing was changed, because a server that stops would stay down";
+    with_step(Error::new(Kind::Refused, text), Some(step))
 }
 
 /// Describes the first pod that no present node could run, even without other workloads.

@@ -205,7 +205,7 @@ async fn predict(
     Ok(servers.into_iter().filter_map(next).collect())
 }
 
-/// A pod that fits no node is never refused, because an autoscaler may add one.
+/// A pod that fits no node is only a doubt if an autoscaler may add one.
 async fn check_nodes(
     context: &Context<'_>,
     change: &PodChange<'_>,
@@ -214,6 +214,9 @@ async fn check_nodes(
     let ui = context.ui;
     match next_pods::find_unschedulable(context, change.seen, change.desired, pods).await {
         Ok(Some(why)) => {
+            if !change.is_corrective {
+                Box::pin(next_pods::require_suitable_node(context, change.seen, pods)).await?;
+            }
             ui.warning(&why);
             if change.may_ask
                 && matches!(

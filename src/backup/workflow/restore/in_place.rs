@@ -51,6 +51,7 @@ use crate::plan::restore::UndoRefusal;
 use crate::plan::restore::earlier_uuid::EarlierUuid;
 use crate::plan::restore::step::RestoreStep;
 use crate::text::text;
+use crate::workflow::admission::next_pods;
 use crate::workflow::change;
 use crate::workflow::change::LeaseRequest;
 use crate::workflow::change::Ready;
@@ -365,6 +366,7 @@ impl InPlaceRestore<'_> {
             return Err(Error::new(Kind::Refused, text).hint(update));
         }
         settings_for_data::require_references(context, intent(seen)?).await?;
+        Box::pin(next_pods::require_new_disk(context, seen)).await?;
         required_secrets::require_restartable(context, seen).await?;
         guard::check_restore(context, seen, goal, what).await?;
         preflight::check_can_finish(context, intent(seen)?, folder).await?;
