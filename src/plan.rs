@@ -12,6 +12,7 @@ pub(crate) mod client_impact;
 pub(crate) mod conflict;
 pub(crate) mod create;
 pub(crate) mod durable_majority_checks;
+mod failed_update;
 pub(crate) mod guard;
 pub(crate) mod incident;
 pub(crate) mod members;

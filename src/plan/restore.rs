@@ -22,6 +22,7 @@ use crate::ensemble::announcement::Seeded;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
+use crate::plan::failed_update::broken_by_update;
 use crate::plan::restore::step::RestoreStep;
 
 /// The time after an interruption, in seconds, during which rerunning the command resumes a restore
@@ -308,9 +309,12 @@ pub(crate) enum Refusal {
     /// Every server that is given up must be named explicitly.
     #[error("server {0} has no disk, and is not named by --lost")]
     Unnamed(ServerId),
-    /// All servers would start with the stored desired state, which may never have worked.
-    #[error("a scale or an update is not finished")]
-    Unfinished,
+    /// The stored size is not that of the member list.
+    #[error("a scale is not finished")]
+    Scaling,
+    /// All servers would start with the stored settings.
+    #[error("server {0} does not run with the settings of the unfinished update")]
+    FailedUpdate(ServerId),
     /// Only a backup can recover the ensemble.
     #[error("no disk is left")]
     NoneLeft,
@@ -331,9 +335,15 @@ pub(crate) fn refusal(goal: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
     let any =
         |is: &dyn Fn(&Member) -> bool| seen.members.values().find(|it| is(it)).map(|it| it.id);
     let silent = unreachable_refusal(seen);
+    // Without a quorum, a server that runs may only lack its peers, and a lost disk blocks going back.
+    let has_failed = |it: &&Member| {
+        seen.leader().is_some() || it.is_stuck(seen) && seen.losing_disks().is_empty()
+    };
+    let failed = broken_by_update(seen).filter(has_failed);
+    let failed = failed.map(|it| Refusal::FailedUpdate(it.id));
     if goal.verb == Operation::Restore {
-        let is_unfinished = seen.leader().is_some() && (seen.is_scaling() || seen.updating);
-        return silent.or(is_unfinished.then_some(Refusal::Unfinished));
+        let is_scaling = seen.leader().is_some() && seen.is_scaling();
+        return silent.or(failed).or(is_scaling.then_some(Refusal::Scaling));
     }
     let may_run = lost - &seen.mismatched_disks();
     let runs =
@@ -348,6 +358,7 @@ pub(crate) fn refusal(goal: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
         .or_else(|| any(&runs).map(Refusal::Runs))
         .or(silent)
         .or(going)
+        .or(failed)
         .or_else(|| seen.disks.is_subset(lost).then_some(Refusal::NoneLeft))
         .or_else(|| {
             (&desired - &(lost | &seen.disks))

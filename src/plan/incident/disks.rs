@@ -294,7 +294,7 @@ fn restore_in_place(seen: &Observed) -> Option<NextStep> {
     }
     let back = commands::scale_to_committed(seen);
     match restore::refusal(&ChangeGoal::of(Operation::Restore), seen) {
-        Some(restore::Refusal::Unfinished) if back.is_some() && !seen.updating => {}
+        Some(restore::Refusal::Scaling) if back.is_some() => {}
         Some(_) => return Some(step(seen, ASK_FOR_RETAIN)),
         None => {}
     }

@@ -175,10 +175,7 @@ fn refusals() {
     let of = |seen: &Observed, lost: &[u8]| refusal(&giving_up(lost.iter().copied()), seen);
     assert_eq!(of(&seen, &[2, 3]), Some(Refusal::Serves(one)));
     seen.updating = true;
-    assert_eq!(
-        refusal(&ChangeGoal::of(Operation::Restore), &seen),
-        Some(Refusal::Unfinished)
-    );
+    assert_eq!(refusal(&ChangeGoal::of(Operation::Restore), &seen), None);
     seen.members
         .values_mut()
         .for_each(|it| it.probe = Probe::NotServing);

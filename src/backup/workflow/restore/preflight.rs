@@ -66,6 +66,13 @@ pub(super) fn check_refusal(
             force(id),
         ],
         Refusal::Unreachable(id) => vec![status, force(id)],
+        Refusal::FailedUpdate(_) => {
+            vec![
+                seen.continue_update_command()
+                    .args(["--undo"])
+                    .purpose("go back first"),
+            ]
+        }
         Refusal::NoneLeft => vec![command!("kubectl zk restore {} --from FILE", name)],
         _ => vec![status],
     };
