@@ -236,6 +236,7 @@ pub(crate) async fn announcement_for(
         since: now,
         seen: now,
         disk: None,
+        read: None,
         seeded: announced
             .filter(|it| it.aim.verb.reseeds_data())
             .and_then(|it| it.seeded.clone()),

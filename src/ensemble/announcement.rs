@@ -5,6 +5,7 @@
 
 pub(crate) mod user_goal;
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use serde::Deserialize;
@@ -51,6 +52,9 @@ pub(crate) struct Announcement {
     /// Set once a change that replaces the data has passed its point of no return.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) seeded: Option<Seeded>,
+    /// What a quorum repair had read when it left the choice to the user.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) read: Option<Box<DisksRead>>,
     /// The user who started the change, if the API server reports one.
     pub(crate) by: String,
     /// Whether the command exited before the change was complete.
@@ -60,6 +64,15 @@ pub(crate) struct Announcement {
     /// step was performed.
     #[serde(default, skip_serializing_if = "is_false")]
     pub(crate) continued: bool,
+}
+
+/// The disks that a quorum repair has copied.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct DisksRead {
+    /// The file with each readable copy, on the machine that ran the repair.
+    pub(crate) copies: BTreeMap<ServerId, String>,
+    /// The servers without whose disks the repair can continue.
+    pub(crate) dispensable: BTreeSet<ServerId>,
 }
 
 /// Records that the new data is complete on the first disk, next to the old data.
@@ -177,6 +190,7 @@ impl Announcement {
             mark: None,
             suspended: None,
             seeded: None,
+            read: None,
             by: "unknown".to_owned(),
             left: false,
             continued: false,

@@ -73,6 +73,7 @@ fn a_change_is_written_and_read_again() {
         seeded: None,
         left: false,
         continued: false,
+        read: None,
         disk: None,
         mark: None,
         suspended: None,

@@ -3,14 +3,17 @@
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::NO_USABLE_DISK;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting;
 use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::change_state::revert_suggestion;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::plan::incident::commands;
 use crate::plan::incident::lost_quorum;
+use crate::plan::incident::next_step::Action;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::obstacles;
 use crate::plan::incident::servers;
@@ -54,10 +57,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
     let has_failed = change.aim.desired.as_deref() == Some(NO_USABLE_DISK)
         || change.seeded.is_some() && !may_have_data(seen, ServerId::any(1), Claim::lasts);
     if verb == Operation::Quorum && has_failed {
-        let cause = "a quorum repair has no disk with which it can safely continue";
-        let action = "restore a readable copy that it has saved, or a backup, whichever is newest";
-        let step = NextStep::new(cause, action).command(commands::restore(seen));
-        return Some(lost_quorum::or_start_over(step, seen));
+        return Some(stopped_repair(seen, change));
     }
     if let Fact::Known(Some(quota)) = &seen.inspection.restore_quota {
         let cause = format!("{cause}, and ResourceQuota {quota} has no room for its pod");
@@ -65,6 +65,33 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         return Some(NextStep::new(cause, action));
     }
     obstacle(seen).or_else(|| Some(NextStep::new(cause, "finish that change").command(finish)))
+}
+
+fn stopped_repair(seen: &Observed, change: &Announcement) -> NextStep {
+    let read = change.read.as_deref().cloned().unwrap_or_default();
+    let mut cause = "a quorum repair has no disk with which it can safely continue".to_owned();
+    for (id, file) in &read.copies {
+        cause.extend([
+            "; it has saved a readable copy of server ",
+            &id.to_string(),
+            " as ",
+            file,
+        ]);
+    }
+    let action = "restore a readable copy that it has saved, or a backup, whichever is newest";
+    let step = NextStep::new(cause, action).command(commands::restore(seen));
+    let repair = commands::repair_quorum(seen, &change.aim.servers | &read.dispensable);
+    match repair.filter(|_| !read.dispensable.is_empty()) {
+        Some(repair) => {
+            let who = formatting::servers(read.dispensable.into_iter());
+            let action = format!(
+                "keep the copies, and continue without the disk of {who}, which may have had later \
+                 writes"
+            );
+            step.preceded_by(Action::new(action, repair))
+        }
+        None => lost_quorum::or_start_over(step, seen),
+    }
 }
 
 fn may_have_data(seen: &Observed, id: ServerId, has_data: fn(&Claim) -> bool) -> bool {

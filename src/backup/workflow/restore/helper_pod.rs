@@ -32,6 +32,7 @@ use crate::engine::lease::ChangeLease;
 use crate::engine::lease::preempted_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::DisksRead;
 use crate::ensemble::announcement::NO_USABLE_DISK;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::disks_and_rescue_hints::PERMISSION_DENIED;
@@ -133,11 +134,12 @@ impl<'a> DiskHelper<'a> {
         Err(error)
     }
 
-    /// Records that repeating the quorum repair cannot help, so that `status` advises a restore.
-    pub(super) async fn give_up(&self, error: Error) -> Error {
+    /// Records that repeating the quorum repair cannot help, so that `status` names the copies.
+    pub(super) async fn give_up(&self, error: Error, read: DisksRead) -> Error {
         if let Ownership::Change(lease) = self.ownership {
             let mut change = lease.change();
             change.aim.desired = Some(NO_USABLE_DISK.to_owned());
+            change.read = Some(Box::new(read));
             // The error has its own hints, so a failure here must not hide it.
             drop(lease.reannounce(change).await);
         }

@@ -1,6 +1,7 @@
 //! Selects the newest data from the disks of stopped servers for `repair --quorum`, and saves a
 //! local copy of each disk. It words the errors that leave the choice to the user (`--lost`).
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::path::PathBuf;
@@ -23,6 +24,7 @@ use crate::cluster::change::disk_annotations;
 use crate::engine::private_file;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
+use crate::ensemble::announcement::DisksRead;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -77,16 +79,17 @@ pub(super) async fn newest_survivor(
     let uuid = disk_annotations::uuid(helper.context.cluster, &helper.ensemble.name).await?;
     let mut states: Vec<DiskState> = Vec::new();
     let mut newest: Option<Survivor> = None;
-    let mut unreadable: Option<(ServerId, Error)> = None;
+    let (mut unreadable, mut copies) = (BTreeMap::new(), BTreeMap::new());
     for &id in ids {
         match read_disk(helper, id, &uuid, folder).await? {
             Disk::Empty => helper
                 .context
                 .ui
                 .status(&format!("server {id} has no data")),
-            Disk::Unreadable(error) => unreadable = unreadable.or(Some((id, error))),
+            Disk::Unreadable(error) => drop(unreadable.insert(id, error)),
             Disk::Data(survivor) => {
                 states.push(survivor.state());
+                copies.insert(id, survivor.copy.display().to_string());
                 newest = [*survivor]
                     .into_iter()
                     .chain(newest)
@@ -95,21 +98,36 @@ pub(super) async fn newest_survivor(
         }
     }
     // Giving up a disk deletes it, so that is offered only if another disk has complete data.
-    let with_ways_on = |error: Error, id: ServerId| {
-        let has_other = states
-            .iter()
-            .any(|it| it.id != id && it.logs == Logs::Complete);
-        let give_up = has_other.then(|| {
-            format!("or keep its copy, and continue with another server's data: add --lost {id}")
-        });
-        give_up.into_iter().fold(error, Error::hint)
+    let give_up = async |mut error: Error, mut dispensable: BTreeSet<ServerId>| {
+        let is_other = |it: &DiskState| !dispensable.contains(&it.id) && it.logs == Logs::Complete;
+        if !states.iter().any(is_other) {
+            dispensable.clear();
+        }
+        if !dispensable.is_empty() {
+            let flags = Vec::from_iter(dispensable.iter().map(|id| format!("--lost {id}")));
+            error = error.hint(format!(
+                "or keep its copy, and continue with another server's data: add {}",
+                flags.join(" ")
+            ));
+        }
+        let copies = copies.clone();
+        helper
+            .give_up(
+                error,
+                DisksRead {
+                    copies,
+                    dispensable,
+                },
+            )
+            .await
     };
-    if let Some((id, error)) = unreadable {
-        return Err(helper.give_up(with_ways_on(error, id)).await);
+    let damaged = unreadable.keys().copied().collect();
+    if let Some((_, error)) = unreadable.pop_first() {
+        return Err(give_up(error, damaged).await);
     }
     let Some(newest) = newest else {
         let error = Error::new(Kind::Refused, "no disk that is left has any data");
-        return Err(helper.give_up(error).await);
+        return Err(give_up(error, BTreeSet::new()).await);
     };
     if let Some(id) = disk_comparison_doubts::in_doubt(&newest.state(), &states) {
         let text = format!(
@@ -117,7 +135,7 @@ pub(super) async fn newest_survivor(
         );
         let partial = "for a copy that may lack data, restore needs --allow-inexact";
         let error = manual_choice_error(&helper.ensemble.name, &text);
-        return Err(helper.give_up(with_ways_on(error.hint(partial), id)).await);
+        return Err(give_up(error.hint(partial), [id].into()).await);
     }
     if !helper.ensemble.roles().contains_key(&newest.id) && found.is_marked_as_non_voter(newest.id)
     {
@@ -126,7 +144,7 @@ pub(super) async fn newest_survivor(
             newest.id
         );
         let error = manual_choice_error(&helper.ensemble.name, &text);
-        return Err(helper.give_up(error).await);
+        return Err(give_up(error, BTreeSet::new()).await);
     }
     let (context, profile) = (helper.context, &newest.data.profile);
     settings_for_data::require_settings(context, profile, helper.ensemble, Severity::Fatal)
