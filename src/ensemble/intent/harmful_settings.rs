@@ -3,8 +3,10 @@
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::init_limit::INIT_LIMIT;
+use crate::ensemble::intent::security_settings::JAAS_FLAG;
 use crate::ensemble::intent::warnings::ineffective_login;
 use crate::ensemble::settings::access::REQUIRE_AUTH;
+use crate::ensemble::settings::access::TLS;
 use crate::ensemble::settings::pods::POD_TEMPLATE;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::text::Text;
@@ -89,7 +91,10 @@ pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), Text> {
                     text!("; use {}", REQUIRE_AUTH.set("x509"))
                 }
                 "sessionRequireClientSASLAuth" | "enforce.auth.schemes" => {
-                    text!("; use {}", REQUIRE_AUTH.set("sasl"))
+                    // Beside a JAAS file of the owner, the plugin logs in with a certificate.
+                    let needs_tls = new.jvm_flags.contains(JAAS_FLAG) && !new.security.tls.is_on();
+                    let tls = needs_tls.then(|| TLS.enable("both"));
+                    text!("; use {}", REQUIRE_AUTH.set("sasl").and(tls))
                 }
                 _ => Text::default(),
             };

@@ -134,3 +134,15 @@ async fn a_new_server_cuts_off_no_client_of_a_file_that_others_have_added() {
     let said = world.zk("scale zk --replicas 5 --yes").await;
     assert!(!said.succeeded().stderr.contains("SASL"), "{said}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_flags_that_replace_a_required_login_in_zoo_cfg_are_accepted() {
+    let world = created(JAAS).await;
+    let refused = world
+        .zk("update zk --config sessionRequireClientSASLAuth=true")
+        .await;
+    let (_, flags) = refused.stderr.trim_end().split_once("; use ").unwrap();
+    assert_eq!(flags, "--require-auth sasl --tls");
+    let line = format!("update zk {flags} --dry-run");
+    world.zk(&line).await.succeeded();
+}
