@@ -18,7 +18,7 @@ type Fields = BTreeMap<Vec<String>, Value>;
 
 impl Store {
     /// Gives the fields that differ from `before` to kubectl, or else to the plugin.
-    pub(super) fn record_edit(&mut self, key: &Key, before: &Value, is_foreign: bool) {
+    pub(crate) fn record_edit(&mut self, key: &Key, before: &Value, is_foreign: bool) {
         let (Some(object), Some(applied)) = (self.objects.get_mut(key), self.applied.get(key))
         else {
             return;

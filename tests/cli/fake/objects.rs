@@ -52,7 +52,7 @@ pub(crate) struct Store {
     /// The API groups that discovery lists.
     pub(crate) groups: Vec<&'static str>,
     /// The last applied body of each object. Fields that the next apply omits are removed.
-    pub(super) applied: BTreeMap<Key, Value>,
+    pub(crate) applied: BTreeMap<Key, Value>,
     /// The smallest number of running servers that a request has met, while a test counts them.
     pub(crate) fewest_running: Option<usize>,
     /// How often each object has been created.

@@ -2,16 +2,16 @@
 //! change, and then follows what `status` prints.
 //!
 //! `INCIDENT='flags 3 growing: disk-damaged@1'` runs the cases whose names contain that text. A comma
-//! separates texts that must all occur, and `|` alternatives. Pairs are selected only by a text with `+`.
+//! separates texts that must all occur, and `|` alternatives. A pair is selected by its whole name.
 
 mod changes;
+mod edits;
 mod faults;
 mod kubectl;
 mod shell;
 mod user;
 
 use std::collections::BTreeMap;
-use std::collections::BTreeSet;
 use std::env;
 use std::fmt;
 use std::fmt::Write as _;
@@ -21,6 +21,8 @@ use std::panic::catch_unwind;
 use std::path::Path;
 use std::sync::Mutex;
 use std::thread;
+
+use kubectl_zk::testing::PodPart;
 
 use crate::sample::is_exhaustive;
 use crate::search::incidents::changes::CHANGES;
@@ -40,7 +42,9 @@ use crate::search::runner::print_report;
 use crate::search::seed;
 
 /// The cases of the gate.
-const FEW: [&str; 6] = [
+const FEW: [&str; 8] = [
+    "flags 3 none: withdrawn:NodeSelector@1",
+    "flags 3 none: removed:statefulsets/zk-server-ID/spec/template/spec/securityContext/fsGroup@1",
     "flags 3 growing: disk-damaged@1",
     "flags 3 none: claims-no-spare-node@1",
     "flags 3 updating: node-dead@1",
@@ -76,6 +80,18 @@ impl fmt::Display for Case {
 }
 
 impl Case {
+    fn new(setup: Setup, faults: Vec<(Row, u8)>) -> Self {
+        let causes = || faults.iter().flat_map(|((_, causes), _)| *causes);
+        let needs_nodes = [Cause::NoSpareNode, Cause::Withdrawal(PodPart::AntiAffinity)];
+        let is_tight = causes().any(|it| needs_nodes.contains(it));
+        let setup = Setup {
+            anti_affinity: if is_tight { "required" } else { "preferred" },
+            has_demands: causes().any(|it| matches!(it, Cause::Withdrawal(_))),
+            ..setup
+        };
+        Self { setup, faults }
+    }
+
     /// Returns `None` if a fault has nothing to strike.
     fn run(&self, scenes: &Scenes) -> Option<Vec<Failure>> {
         let (mut scene, mut faults) = (scenes.of(self.setup), Vec::new());
@@ -89,13 +105,20 @@ impl Case {
         forget_destroyed_writes(&mut scene, &faults);
         let User {
             mut transcript,
-            failures,
+            mut failures,
             ..
         } = User::recover(scene, faults);
+        // With a majority to copy from and no other trouble, the ensemble can always adapt.
+        let is_plain =
+            self.setup.change == "none" && 3 <= self.setup.size && self.faults.len() == 1;
+        if is_plain && self.setup.has_demands && transcript.contains(user::HELPED) {
+            failures.push(("no cure of its own", String::new()));
+        }
         for (kind, detail) in &failures {
             let _ = writeln!(transcript, "# FAILED: {kind}: {detail}");
         }
-        let name = self.to_string().replace(':', "").replace(' ', "_") + ".txt";
+        let name = self.to_string().replace(':', "").replace([' ', '/'], "_");
+        let name = format!("{name:.240}.txt");
         fs::write(
             Path::new(TRANSCRIPTS).join(name),
             format!("# {self}\n{transcript}"),
@@ -121,89 +144,139 @@ fn forget_destroyed_writes(scene: &mut Scene, faults: &[Fault]) {
         .fold(scene.backed_up, u64::max);
 }
 
-/// Combines every setup with the lists of faults for its size.
-fn cases(lists: impl Fn(u8) -> Vec<Vec<(Row, u8)>>) -> Vec<Case> {
-    let mut cases = Vec::new();
+fn setups() -> Vec<Setup> {
+    let mut all = Vec::new();
     for (has_file, size) in [false, true]
         .into_iter()
         .flat_map(|it| [1, 3, 5].map(|size| (it, size)))
     {
-        for (change, _) in CHANGES.into_iter().filter(|(_, least)| *least <= size) {
-            cases.extend(lists(size).into_iter().map(|faults| {
-                let is_tight = faults
-                    .iter()
-                    .any(|((_, causes), _)| causes.contains(&Cause::NoSpareNode));
-                let anti_affinity = if is_tight { "required" } else { "preferred" };
-                Case {
-                    setup: Setup {
-                        size,
-                        change,
-                        has_file,
-                        anti_affinity,
-                    },
-                    faults,
-                }
-            }));
+        let changes = CHANGES.into_iter().filter(|(_, least)| *least <= size);
+        all.extend(changes.map(|(change, _)| Setup {
+            size,
+            change,
+            has_file,
+            anti_affinity: "preferred",
+            has_demands: false,
+        }));
+    }
+    all
+}
+
+/// All faults.
+struct Catalogue {
+    withdrawals: Vec<Row>,
+    edits: Vec<Row>,
+}
+
+impl Catalogue {
+    fn new(scenes: &Scenes) -> Self {
+        let scene = scenes.of(setup("flags 3 none").unwrap());
+        let edits = edits::all(&scene.world.store).into_iter();
+        Self {
+            withdrawals: faults::withdrawals(),
+            edits: edits.map(faults::of_edit).collect(),
         }
     }
-    cases
+
+    fn kinds(&self) -> [&[Row]; 3] {
+        [&FAULTS, &self.withdrawals, &self.edits]
+    }
+
+    /// There are too many edits for every setup, so the others get them only in pairs.
+    fn singles(&self) -> Vec<Case> {
+        let mut cases = Vec::new();
+        for setup in setups() {
+            let kinds = if setup.to_string() == "flags 3 none" {
+                3
+            } else {
+                2
+            };
+            let rows = self.kinds().into_iter().take(kinds).flatten();
+            cases.extend(rows.map(|row| Case::new(setup, vec![(*row, 1)])));
+        }
+        cases
+    }
+
+    /// The second fault strikes the next server or the last, which is the first leader.
+    fn random_pair(&self, random: &mut fastrand::Rng) -> Case {
+        let setup = random.choice(setups()).unwrap();
+        let second = random.choice([setup.size.min(2), setup.size]).unwrap();
+        let faults = [1, second].map(|id| {
+            let kind = random.choice([0, 0, 1, 2]).unwrap();
+            (*random.choice(self.kinds()[kind]).unwrap(), id)
+        });
+        Case::new(setup, faults.into())
+    }
+
+    fn named(&self, name: &str) -> Option<Case> {
+        let (start, faults) = name.split_once(": ")?;
+        let fault = |text: &str| {
+            let (name, id) = text.rsplit_once('@')?;
+            let row = self.kinds().into_iter().flatten().find(|it| it.0 == name)?;
+            Some((*row, id.parse().ok()?))
+        };
+        let faults: Option<Vec<_>> = faults.split(" + ").map(fault).collect();
+        Some(Case::new(setup(start)?, faults?))
+    }
+
+    fn matching(&self, pattern: &str) -> Vec<Case> {
+        if let Some(case) = self.named(pattern) {
+            return vec![case];
+        }
+        let mut cases = self.singles();
+        cases.retain(|case| {
+            let name = case.to_string();
+            pattern.split(',').all(|it| name.contains(it))
+        });
+        assert!(!cases.is_empty(), "no case matches {pattern:?}");
+        cases
+    }
+
+    /// The exhaustive run has all single faults, the regressions, and `INCIDENT_PAIRS` seeded pairs.
+    fn selected(&self) -> Vec<Case> {
+        let regression = |name| {
+            self.named(name)
+                .unwrap_or_else(|| panic!("no case is {name:?}"))
+        };
+        let regressions: Vec<Case> = REGRESSIONS.lines().map(regression).collect();
+        if let Ok(patterns) = env::var("INCIDENT") {
+            return patterns
+                .split('|')
+                .flat_map(|it| self.matching(it))
+                .collect();
+        }
+        let pairs = env::var("INCIDENT_PAIRS").map(|it| it.parse().unwrap());
+        let (mut cases, count) = if is_exhaustive() {
+            let all = self.singles().into_iter().chain(regressions);
+            (all.collect(), pairs.unwrap_or(200))
+        } else {
+            let few = FEW.into_iter().flat_map(|it| self.matching(it));
+            (Vec::from_iter(few), pairs.unwrap_or(0))
+        };
+        let mut random = fastrand::Rng::with_seed(seed());
+        cases.extend((0..count).map(|_| self.random_pair(&mut random)));
+        cases
+    }
 }
 
-fn singles() -> Vec<Case> {
-    cases(|_| FAULTS.map(|row| vec![(row, 1)]).into())
-}
-
-/// The second fault strikes the next server or the last, which is the first leader.
-fn pairs() -> Vec<Case> {
-    cases(|size| {
-        let ids = BTreeSet::from([size.min(2), size]).into_iter();
-        let seconds = ids.flat_map(|id| FAULTS.map(|row| (row, id)));
-        let pairs = seconds.flat_map(|second| FAULTS.map(|row| vec![(row, 1), second]));
-        pairs.filter(|it| it[0] != it[1]).collect()
-    })
-}
-
-fn matching(pattern: &str) -> Vec<Case> {
-    let mut cases = if pattern.contains('+') {
-        pairs()
-    } else {
-        singles()
-    };
-    cases.retain(|case| {
-        let name = case.to_string();
-        pattern.split(',').all(|it| name.contains(it))
-    });
-    assert!(!cases.is_empty(), "no case matches {pattern:?}");
-    cases
-}
-
-/// All single faults and regressions among the cases, and a seeded sample of `INCIDENT_PAIRS` pairs.
-fn selected() -> Vec<Case> {
-    let mut cases: Vec<Case> = match env::var("INCIDENT") {
-        Ok(patterns) => patterns.split('|').flat_map(matching).collect(),
-        Err(_) if is_exhaustive() => singles().into_iter().chain(pairs()).collect(),
-        Err(_) => FEW.into_iter().flat_map(matching).collect(),
-    };
-    let count = env::var("INCIDENT_PAIRS").map_or(200, |it| it.parse().unwrap());
-    let regressions: BTreeSet<&str> = REGRESSIONS.lines().collect();
-    let is_sampled =
-        |it: &mut Case| 1 < it.faults.len() && !regressions.contains(it.to_string().as_str());
-    let mut pairs: Vec<Case> = cases.extract_if(.., is_sampled).collect();
-    fastrand::Rng::with_seed(seed()).shuffle(&mut pairs);
-    cases.extend(pairs.into_iter().take(count));
-    cases
+fn setup(name: &str) -> Option<Setup> {
+    setups().into_iter().find(|it| it.to_string() == name)
 }
 
 #[test]
 fn the_printed_commands_end_every_incident() {
     fs::create_dir_all(TRANSCRIPTS).unwrap();
-    let (scenes, queue) = (Scenes::new(), Mutex::new(selected().into_iter()));
+    let scenes = Scenes::new();
+    let queue = Mutex::new(Catalogue::new(&scenes).selected().into_iter());
     let results = Mutex::new(BTreeMap::new());
     let work = || {
         for case in std::iter::from_fn(|| queue.lock().unwrap().next()) {
             let result = catch_unwind(AssertUnwindSafe(|| case.run(&scenes)));
             let result = result.unwrap_or_else(|_| Some(vec![("panic", String::new())]));
-            results.lock().unwrap().insert(case.to_string(), result);
+            let name = case.to_string();
+            let is_recorded = REGRESSIONS.lines().any(|it| it == name);
+            let stale = is_recorded.then(|| vec![("regression cannot occur", String::new())]);
+            results.lock().unwrap().insert(name, result.or(stale));
         }
     };
     thread::scope(|scope| {

@@ -1,6 +1,7 @@
 //! Kubernetes below the model's servers: it admits and places pods, and decides whether their
 //! containers run. A fault belongs to a node, a disk, a quota or a pod template, so it outlasts a pod.
 
+pub(crate) mod demands;
 pub(crate) mod nodes;
 pub(crate) mod pod_state;
 pub(crate) mod quota;
@@ -24,9 +25,12 @@ use crate::search::model_sync::founders;
 use crate::search::model_sync::one;
 use crate::search::model_sync::uid;
 use crate::search::model_sync::variable;
+use crate::search::platform::demands::Withdrawn;
 use crate::search::platform::pod_state::PodState;
 
 pub(crate) const CLAIMS: &str = "persistentvolumeclaims";
+
+const NO_CHANNEL: &str = "WARN - Cannot open channel to 2 at election address /10.96.0.2:3888\n";
 
 /// What keeps a server from working.
 #[derive(Clone, Debug)]
@@ -37,8 +41,8 @@ pub(crate) enum Defect {
     Damaged(Value, u32),
     /// The volume with this name is mounted read-only.
     ReadOnly(Value),
-    /// The server in the pod with this uid has hung.
-    Hang(String),
+    /// The server in the pod with this uid has hung, or cannot start.
+    Pod(String),
     /// The data needs a heap of more than this many mebibytes.
     Heap(u32),
 }
@@ -49,6 +53,7 @@ pub(crate) struct Platform {
     pub(crate) defects: Vec<(Defect, PodState)>,
     /// The admitted pods, by uid.
     pub(crate) pods: BTreeMap<String, PodState>,
+    pub(crate) withdrawn: Withdrawn,
 }
 
 pub(crate) fn key(resource: &str, name: &str) -> Key {
@@ -103,7 +108,7 @@ impl Platform {
         volumes::reconcile(store);
         self.admit(store);
         for name in pods_with_disks(store) {
-            let state = match nodes::place(store, &name) {
+            let state = match nodes::place(store, &name, &self.withdrawn) {
                 Ok(()) => self.container(store, disks, &name),
                 Err(why) => PodState::Unschedulable(why),
             };
@@ -137,8 +142,15 @@ impl Platform {
         let present: Vec<String> = store.of("pods").map(uid).collect();
         self.pods.retain(|uid, _| present.contains(uid));
         for name in pods_with_disks(store) {
-            let uid = uid(&store.objects[&key("pods", &name)]);
-            if !self.pods.contains_key(&uid) && quota::admit(store, &name, self.pods.len()) {
+            let pod = &store.objects[&key("pods", &name)];
+            let (uid, rejection) = (uid(pod), self.rejection(store, pod));
+            if !self.pods.contains_key(&uid) && quota::admit(store, &name, rejection) {
+                // The model assumes the worst of every edit.
+                let set = key("statefulsets", name.trim_end_matches("-0"));
+                if is_edited(store, &set, "/spec/template/spec") {
+                    let crash = PodState::Crashing(1, "it cannot run like this".to_owned());
+                    self.defects.push((Defect::Pod(uid.clone()), crash));
+                }
                 edit(store, "pods", &name, |it| {
                     it["spec"]["nodeName"] = Value::Null;
                 });
@@ -147,6 +159,12 @@ impl Platform {
             }
         }
         quota::record_usage(store, self.pods.len());
+    }
+
+    fn rejection(&self, store: &Store, pod: &Value) -> Option<String> {
+        let name = pod["metadata"]["name"].as_str().unwrap_or_default();
+        let withdrawn = self.withdrawn.rejection(pod);
+        withdrawn.or_else(|| quota::rejection(store, name, self.pods.len()))
     }
 
     /// The state of a pod that has a node.
@@ -167,7 +185,7 @@ impl Platform {
                 of == volume && disk.is_some_and(|it| it.generation == *generation)
             }
             Defect::ReadOnly(of) => of == volume,
-            Defect::Hang(of) => *of == uid(pod),
+            Defect::Pod(of) => *of == uid(pod),
             Defect::Heap(too_small) => heap(pod) <= Some(*too_small),
         });
         let symptom = defect.map(|(_, symptom)| symptom.clone());
@@ -178,11 +196,15 @@ impl Platform {
         if !is_mounted && lacks_config_map(store, pod) {
             return PodState::Waiting("ContainerCreating", "");
         }
+        if let Some(waiting) = self.withdrawn.waiting(store, pod).filter(|_| !is_mounted) {
+            return waiting;
+        }
         let failure = identity_failure(store, pod, disk.and_then(|it| it.owner.as_deref()));
         let has_list = disk.is_some_and(|it| it.list.is_some() || !it.empty);
         failure
             .or(symptom)
             .or_else(|| join_failure(store, pod).filter(|_| !has_list))
+            .or_else(|| is_cut_off(store, pod).then_some(PodState::CannotJoin(NO_CHANNEL)))
             .unwrap_or(PodState::Running { is_ready: false })
     }
 
@@ -197,13 +219,13 @@ impl Platform {
         is_new
     }
 
-    /// Answers a request for a log, and rejects a pod that exceeds the quota.
+    /// Answers a request for a log, and rejects a pod that admission forbids.
     pub(crate) fn answer(&self, store: &Store, asked: &ApiRequest) -> Option<(u16, String)> {
         match (asked.verb, asked.resource.as_str(), &asked.name) {
             ("get", "pods", Some(name)) => {
                 Some((200, self.state(store, name.strip_suffix("/log")?)?.log()))
             }
-            ("create", "pods", None) => quota::response(store, &asked.body, self.pods.len()),
+            ("create", "pods", None) => Some(quota::response(&self.rejection(store, &asked.body)?)),
             _ => None,
         }
     }
@@ -220,6 +242,26 @@ impl Platform {
     fn state(&self, store: &Store, pod: &str) -> Option<&PodState> {
         self.pods.get(&uid(one(store, "pods", pod)?))
     }
+}
+
+/// Whether a part of an object differs from what the plugin last applied.
+fn is_edited(store: &Store, key: &Key, pointer: &str) -> bool {
+    let both = store.objects.get(key).zip(store.applied.get(key));
+    both.is_some_and(|(live, applied)| live.pointer(pointer) != applied.pointer(pointer))
+}
+
+/// Whether a server that starts cannot reach its peers, because of an edit of their Service or policy.
+fn is_cut_off(store: &Store, pod: &Value) -> bool {
+    let id = variable(pod, "ZK_SERVER_ID").unwrap_or_default();
+    let service = key("services", &format!("zk-peer-{id}"));
+    let fields = [
+        "/spec/selector",
+        "/spec/ports",
+        "/spec/publishNotReadyAddresses",
+    ];
+    1 < store.of("statefulsets").count()
+        && (fields.iter().any(|it| is_edited(store, &service, it))
+            || is_edited(store, &key("networkpolicies", "zk"), "/spec"))
 }
 
 fn lacks_config_map(store: &Store, pod: &Value) -> bool {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::fs;
+use std::path::Path;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::Mutex;
@@ -15,6 +16,8 @@ use crate::search::actor::Actor;
 use crate::search::data;
 use crate::search::helper_pod::Helper;
 use crate::search::platform::Platform;
+use crate::search::platform::demands;
+use crate::search::platform::nodes::HOSTNAME;
 use crate::search::platform::pod_state;
 use crate::search::safeguards::Safeguards;
 use crate::search::scenarios::Start;
@@ -41,12 +44,25 @@ pub(super) const CHANGES: [(&str, u8); 12] = [
     ("swapping", 1),
 ];
 
+/// Flags with their fields and values.
+const DEMANDS: [(&str, &str, &str); 5] = [
+    ("priority-class", "priorityClass", "high"),
+    ("service-account", "serviceAccount", "keeper"),
+    ("topology-spread", "topologySpread", HOSTNAME),
+    ("image-pull-policy", "imagePullPolicy", "Never"),
+    ("storage-class", "storageClass", demands::CLASS),
+];
+
+const TEMPLATE: &str = r#"{"spec": {"containers": [{"name": "zookeeper", "envFrom": [{"secretRef": {"name": "extra"}}]}]}}"#;
+
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Setup {
     pub(super) size: u8,
     pub(super) change: &'static str,
     pub(super) has_file: bool,
     pub(super) anti_affinity: &'static str,
+    /// Whether the ensemble has the settings whose default asks nothing of the cluster.
+    pub(super) has_demands: bool,
 }
 
 /// A cluster, and the files that its user has.
@@ -82,6 +98,13 @@ impl Setup {
 
     fn declaration(self) -> String {
         let mut spec = json!({"replicas": self.replicas(), "antiAffinity": self.anti_affinity});
+        if self.has_demands {
+            for (_, field, value) in DEMANDS {
+                spec[field] = value.into();
+            }
+            spec["nodeSelector"] = json!({"pool": "blue"});
+            spec["podTemplate"] = serde_json::from_str(TEMPLATE).unwrap();
+        }
         match self.change {
             "updating" => spec["config"] = json!({"maxClientCnxns": "500"}),
             "moving" => spec["storageClass"] = "fast".into(),
@@ -92,8 +115,18 @@ impl Setup {
             .to_string()
     }
 
-    fn command(self, scene: &Scene) -> String {
+    fn command(self, scene: &Scene, template: &Path) -> String {
         let replicas = self.replicas();
+        let mut demands = String::new();
+        if self.has_demands {
+            demands = DEMANDS
+                .map(|(flag, _, it)| format!(" --{flag} {it}"))
+                .concat()
+                + &format!(
+                    " --node-selector pool=blue --pod-template {}",
+                    template.display()
+                );
+        }
         match (self.change, &scene.file) {
             ("replacing", _) => format!("replace zk --id {replicas}"),
             ("rotating", _) => "user passwd zk --superuser".to_owned(),
@@ -104,7 +137,7 @@ impl Setup {
             ("moving", Some(file)) => format!("apply -f {} --replace-disks", file.display()),
             (_, Some(file)) => format!("apply -f {}", file.display()),
             ("none" | "creating", _) => format!(
-                "create zk --replicas {replicas} --anti-affinity {}",
+                "create zk --replicas {replicas} --anti-affinity {}{demands}",
                 self.anti_affinity
             ),
             ("updating", _) => "update zk --config maxClientCnxns=500".to_owned(),
@@ -152,6 +185,10 @@ impl Scenes {
         let mut scene = if matches!(setup.change, "none" | "creating") {
             let mut world = Starts::new().of(setup.size, Start::Nothing, Safeguards::default());
             world.platform = Some(Platform::install(&mut world.store));
+            for (resource, name) in [("secrets", demands::SECRET), ("serviceaccounts", "keeper")] {
+                let object = json!({"metadata": {"name": name}});
+                world.store.put(resource, "default", object);
+            }
             Scene {
                 world,
                 file: None,
@@ -164,9 +201,10 @@ impl Scenes {
                 ..setup
             })
         };
-        let stem = format!("{setup} {}", setup.anti_affinity).replace(' ', "-");
-        let [file, backup] =
-            ["yaml", "tgz"].map(|it| self.folder.path().join(&stem).with_extension(it));
+        let stem =
+            format!("{setup} {} {}", setup.anti_affinity, setup.has_demands).replace(' ', "-");
+        let [file, backup, template] =
+            ["yaml", "tgz", "json"].map(|it| self.folder.path().join(&stem).with_extension(it));
         if setup.has_file {
             fs::write(&file, setup.declaration()).unwrap();
             scene.file = Some(file);
@@ -175,7 +213,8 @@ impl Scenes {
             fs::write(&backup, data::archive(1, data::BACKUPS[0].1)).unwrap();
             scene.backup = Some(backup.clone());
         }
-        let line = setup.command(&scene) + " --yes";
+        fs::write(&template, TEMPLATE).unwrap();
+        let line = setup.command(&scene, &template) + " --yes";
         if setup.change == "none" {
             let created = after(&scene.world, &line);
             scene.world = after(&created, &format!("backup zk -o {}", backup.display()));

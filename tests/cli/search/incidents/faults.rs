@@ -1,7 +1,10 @@
-//! The table of faults: how each begins, and what the cluster's administrator can do about it.
+//! The faults: how each begins, and what the cluster's administrator can do about it.
 
+use kubectl_zk::testing::PodPart;
+use kubectl_zk::testing::controlled_parts;
 use serde_json::Value;
 
+use crate::search::incidents::edits::Edit;
 use crate::search::incidents::kubectl;
 use crate::search::model_sync::one;
 use crate::search::model_sync::uid;
@@ -69,6 +72,11 @@ pub(super) enum Cause {
     FullHeap,
     /// There is room for one pod fewer until the administrator raises the quota.
     Quota,
+    /// Someone edits or removes a field.
+    Edit(Edit),
+    /// The cluster no longer offers what this part asks for. The administrator helps only if `status`
+    /// has no command.
+    Withdrawal(PodPart),
 }
 
 const POD: Cause = Cause::Kubectl("delete pod zk-server-ID-0");
@@ -77,6 +85,7 @@ const ALL_CLAIMS: Cause = Cause::Kubectl("delete pvc --all");
 
 pub(super) type Row = (&'static str, &'static [Cause]);
 
+/// The faults of nodes, disks and servers, and the deletions of objects.
 #[rustfmt::skip]
 pub(super) const FAULTS: [Row; 29] = [
     ("node-dead",             &[Cause::DeadNode]),
@@ -109,6 +118,28 @@ pub(super) const FAULTS: [Row; 29] = [
     ("deleted-policy",        &[Cause::Kubectl("delete networkpolicy zk")]),
     ("deleted-all",           &[Cause::Kubectl("delete pod,service,statefulset --all")]),
 ];
+
+/// A new pod shows the effect of an edit.
+pub(super) fn of_edit(edit: Edit) -> Row {
+    let restart = (edit.resource != "pods").then_some(POD);
+    let causes = [Cause::Edit(edit)].into_iter().chain(restart);
+    (edit.name().leak(), Vec::from_iter(causes).leak())
+}
+
+/// Returns a fault for each part that a setting decides, with the event that makes it matter.
+pub(super) fn withdrawals() -> Vec<Row> {
+    let row = |part| -> Row {
+        let event: &[Cause] = match part {
+            PodPart::ClaimClass | PodPart::ClaimSize | PodPart::AntiAffinity => {
+                &[Cause::DeadNode, Cause::Kubectl("delete node NODE")]
+            }
+            _ => &[POD],
+        };
+        let causes = [&[Cause::Withdrawal(part)], event].concat();
+        (format!("withdrawn:{part:?}").leak(), causes.leak())
+    };
+    controlled_parts().into_iter().map(row).collect()
+}
 
 /// A cause, and the objects that it has struck.
 pub(super) struct Fault {
@@ -154,7 +185,7 @@ impl Fault {
             Cause::DeadNode | Cause::StoppedNode => nodes::set_ready(store, &self.node, false),
             Cause::Cordon => kubectl::run(store, &["cordon", &self.node]).ok()?,
             Cause::FullNode => nodes::fill(store, &self.node),
-            Cause::NoSpareNode => {
+            Cause::NoSpareNode | Cause::Withdrawal(PodPart::AntiAffinity) => {
                 for node in names(store, "nodes") {
                     if !store
                         .of(CLAIMS)
@@ -174,7 +205,7 @@ impl Fault {
             Cause::Hang => {
                 let pod = uid(one(store, "pods", &format!("zk-server-{}-0", self.id))?);
                 world.disks.servers.get(&pod).filter(|it| it.synced)?;
-                platform.defects.push((Defect::Hang(pod), PodState::Hung));
+                platform.defects.push((Defect::Pod(pod), PodState::Hung));
             }
             Cause::NoExpansion => volumes::allow_expansion(store, false),
             Cause::Damage => {
@@ -188,6 +219,8 @@ impl Fault {
                 platform.defects.push((defect, exits(137, NO_HEAP)));
             }
             Cause::Quota => quota::limit(store, platform.pods.len().checked_sub(1)?),
+            Cause::Edit(edit) => edit.make(store, self.id)?,
+            Cause::Withdrawal(part) => platform.withdrawn.set(store, part, true),
         }
         world.prepare(|_| ());
         // The fake gives all objects the same age.
@@ -224,6 +257,11 @@ impl Fault {
                 );
             }
             Cause::Quota if mentions(request, quota::NAME) => quota::limit(store, 100),
+            Cause::Withdrawal(PodPart::AntiAffinity) => nodes::add(store, 11..=19),
+            Cause::Withdrawal(part) => {
+                let platform = world.platform.as_mut().unwrap();
+                platform.withdrawn.set(store, part, false);
+            }
             _ => return false,
         }
         true

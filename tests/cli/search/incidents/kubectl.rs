@@ -6,6 +6,7 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::api_request::ApiRequest;
+use crate::fake::objects;
 use crate::fake::objects::Store;
 use crate::fake::objects::is_selected;
 use crate::search::platform::CLAIMS;
@@ -64,6 +65,11 @@ pub(super) fn run(store: &mut Store, words: &[&str]) -> Result<(), String> {
             )
         }
         "scale" => ("patch", json!({"spec": {"replicas": value("--replicas")?}})),
+        "label" => {
+            let labels = operands.extract_if(.., |it| it.contains('='));
+            let labels: BTreeMap<_, _> = labels.filter_map(|it| it.split_once('=')).collect();
+            ("patch", json!({"metadata": {"labels": labels}}))
+        }
         "patch" => ("patch", value("-p")?),
         "delete" => ("delete", Value::Null),
         other => return Err(format!("the search does not know kubectl {other}")),
@@ -103,7 +109,12 @@ pub(super) fn run(store: &mut Store, words: &[&str]) -> Result<(), String> {
     for (resource, namespace, name) in targets {
         (request.resource, request.namespace, request.name) =
             (resource, Some(namespace), Some(name));
+        let key = objects::key(&request);
+        let before = store.objects.get(&key).cloned();
         let (code, response) = store.answer(&request);
+        if let Some(before) = before.filter(|_| words[0] == "label") {
+            store.record_edit(&key, &before, true);
+        }
         if code != 200 && !(code == 404 && flags.contains_key("--ignore-not-found")) {
             return Err(response["message"].to_string());
         }

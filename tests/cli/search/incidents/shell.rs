@@ -1,5 +1,6 @@
-//! The simulated user's shell: fills in file names, runs one command and answers its prompts.
+//! The simulated user's shell: fills in placeholders, runs one command and answers its prompts.
 
+use std::fs;
 use std::path::Path;
 use std::sync::LazyLock;
 
@@ -10,6 +11,7 @@ use crate::search::actor::Ended;
 use crate::search::incidents::changes::Scene;
 use crate::search::incidents::changes::copy;
 use crate::search::incidents::kubectl;
+use crate::search::platform::demands;
 use crate::search::world::Shared;
 use crate::search::world::World;
 
@@ -59,6 +61,17 @@ fn with_files(scene: &mut Scene, folder: &Path, words: &[&str]) -> Option<Vec<St
         let word = match (pair[0], pair[1]) {
             ("-f", _) => scene.file.clone()?,
             ("--from" | "verify", "FILE") => scene.backup.clone()?,
+            ("--pod-template", "FILE") => {
+                let file = folder.join("template.json");
+                fs::write(&file, r#"{"spec": {"enableServiceLinks": false}}"#).unwrap();
+                file
+            }
+            (_, "IMAGE") => "localhost/zookeeper:3.9.7".into(),
+            (_, "CPU") => "2".into(),
+            ("--storage", "SIZE") => "4Gi".into(),
+            ("--memory", "SIZE") => "768Mi".into(),
+            ("--image-pull-secret", "NAME") => demands::SECRET.into(),
+            ("--pod-label" | "--pod-annotation", "KEY=VALUE") => "team=a".into(),
             (_, "." | "FOLDER") => folder.to_owned(),
             ("--from" | "--save-to", name) => folder.join(name),
             ("-o" | "--file", name) if words[0] == "backup" => {

@@ -3,8 +3,10 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use serde_json::Value;
 use tempfile::TempDir;
 
+use crate::fake::objects::Store;
 use crate::search::actor::Ended;
 use crate::search::incidents::changes::Scene;
 use crate::search::incidents::changes::pass_time;
@@ -12,11 +14,14 @@ use crate::search::incidents::faults::Cause;
 use crate::search::incidents::faults::Fault;
 use crate::search::incidents::shell;
 use crate::search::invariants;
+use crate::search::model_sync::all;
 use crate::search::model_sync::one;
 use crate::search::platform::volumes::VOLUMES;
 use crate::search::world::World;
 
 const ROUNDS: usize = 6;
+
+pub(super) const HELPED: &str = "# The administrator ends the fault.\n\n";
 
 /// The kind of a failure, and its detail.
 pub(super) type Failure = (&'static str, String);
@@ -102,14 +107,15 @@ impl User {
             if ROUNDS < states.len() {
                 return Err(("too many rounds", step));
             }
-            let mut ended = self.ask_administrator(&advice);
             let alternative = Advice::read(&text, "otherwise: ");
+            let is_helpless = advice.command.or(alternative.command).is_none();
+            let mut ended = self.ask_administrator(&advice, is_helpless);
             let needs_help = advice.command.is_none() || advice.next.contains("administrator");
             let lacks_backup =
                 self.scene.backup.is_none() && alternative.next.contains("no backup");
             if lacks_backup || needs_help && ended.is_empty() && !alternative.next.is_empty() {
                 advice = alternative;
-                ended = self.ask_administrator(&advice);
+                ended = self.ask_administrator(&advice, is_helpless);
             }
             let is_back = advice.next.contains("for good") && !ended.is_empty();
             match advice.command {
@@ -121,11 +127,12 @@ impl User {
     }
 
     /// Passes a request on, or gets a node back that is not gone for good. Returns what has ended.
-    fn ask_administrator(&mut self, advice: &Advice<'_>) -> Vec<Fault> {
+    fn ask_administrator(&mut self, advice: &Advice<'_>, is_helpless: bool) -> Vec<Fault> {
         let world = &mut self.scene.world;
         let dead = self.faults.iter().filter(|it| it.cause == Cause::DeadNode);
         let dead: Vec<String> = dead.map(|it| it.node.clone()).collect();
         let ends = |fault: &mut Fault| match fault.cause {
+            Cause::Withdrawal(_) if !is_helpless => false,
             Cause::StoppedNode if dead.contains(&fault.node) => false,
             Cause::StoppedNode if advice.next.contains("for good") => {
                 fault.end_on_request(world, &format!("{} {}", advice.cause, advice.next))
@@ -134,7 +141,7 @@ impl User {
         };
         let ended: Vec<Fault> = self.faults.extract_if(.., ends).collect();
         if !ended.is_empty() {
-            self.transcript += "# The administrator ends the fault.\n\n";
+            self.transcript += HELPED;
             pass_time(world);
         }
         ended
@@ -211,11 +218,25 @@ fn remaining_harm(world: &World) -> Option<String> {
         Some(format!("server {id} is not in sync on a lasting disk"))
     } else if is_unfinished {
         Some(format!("{} is unfinished", world.change()["goal"]["verb"]))
-    } else if one(&world.store, "services", "zk-client").is_none() {
-        Some("the clients have no Service".to_owned())
+    } else if !serves_clients(&world.store) {
+        Some("no Service leads the clients to every server".to_owned())
     } else {
         invariants::faults(world, [""; 2], &[None, None]).pop()
     }
+}
+
+fn serves_clients(store: &Store) -> bool {
+    let Some(spec) = one(store, "services", "zk-client").map(|it| &it["spec"]) else {
+        return false;
+    };
+    let leads =
+        |it: &Value| it["port"] == 2181 && it.get("targetPort").is_none_or(|it| it == "client");
+    let is_selected = |(_, pod): (&str, &Value)| {
+        let mut selector = spec["selector"].as_object().into_iter().flatten();
+        selector.all(|(key, it)| pod["metadata"]["labels"][key] == *it)
+    };
+    let mut servers = all(store, "pods").filter(|(name, _)| name.starts_with("zk-server-"));
+    spec["ports"].as_array().unwrap().iter().any(leads) && servers.all(is_selected)
 }
 
 /// Everything that counts as progress. Taking the lease over or fencing an object does not.
@@ -232,8 +253,8 @@ fn state(world: &World) -> String {
         let marks = metadata["annotations"]["kubectl-zk/founded"].is_string();
         let _ = write!(
             text,
-            "{} {is_ending} {marks} {} {}",
-            metadata["uid"], object["spec"], object["data"]
+            "{} {} {is_ending} {marks} {} {}",
+            metadata["uid"], metadata["labels"], object["spec"], object["data"]
         );
     }
     text

@@ -8,6 +8,8 @@ use serde_json::json;
 
 use crate::fake::objects::Store;
 use crate::search::model_sync::all;
+use crate::search::platform::demands;
+use crate::search::platform::demands::Withdrawn;
 use crate::search::platform::edit;
 use crate::search::platform::key;
 use crate::search::platform::volumes;
@@ -26,7 +28,7 @@ pub(crate) fn add(store: &mut Store, numbers: RangeInclusive<u8>) {
     for name in numbers.map(|it| format!("node-{it}")) {
         let node = json!({
             "apiVersion": "v1", "kind": "Node", "spec": {},
-            "metadata": {"name": name, "labels": {HOSTNAME: name, "kubernetes.io/os": "linux"}},
+            "metadata": {"name": name, "labels": {HOSTNAME: name, "kubernetes.io/os": "linux", "pool": "blue"}},
             "status": {"allocatable": {"cpu": "8", "memory": MEMORY, "pods": "110"}},
         });
         store.put("nodes", "", node);
@@ -48,7 +50,9 @@ pub(crate) fn set_ready(store: &mut Store, name: &str, is_ready: bool) {
     };
     edit(store, "nodes", name, |node| {
         node["status"]["conditions"] = json!([condition]);
-        node["spec"]["taints"] = taints;
+        let others = node["spec"]["taints"].as_array().into_iter().flatten();
+        let others = others.filter(|it| it["key"] == "dedicated");
+        node["spec"]["taints"] = others.chain(taints.as_array().unwrap()).cloned().collect();
     });
 }
 
@@ -83,7 +87,7 @@ pub(crate) fn collect_pods(store: &mut Store, is_admitted: impl Fn(&Value) -> bo
 }
 
 /// Gives a pod the emptiest node that suits it, or returns the scheduler's message.
-pub(crate) fn place(store: &mut Store, name: &str) -> Result<(), String> {
+pub(crate) fn place(store: &mut Store, name: &str, withdrawn: &Withdrawn) -> Result<(), String> {
     let pod = &store.objects[&key("pods", name)];
     if pod["spec"]["nodeName"].is_string() {
         return Ok(());
@@ -110,9 +114,14 @@ pub(crate) fn place(store: &mut Store, name: &str) -> Result<(), String> {
             )));
         }
     }
+    if demands::lacks_class(store, &claim) {
+        return Err(message("pod has unbound immediate PersistentVolumeClaims"));
+    }
+    let pod = &store.objects[&key("pods", name)];
+    let refusal = withdrawn.no_node(pod, volumes::claim_of(store, pod).unwrap());
     let (mut suitable, mut reasons) = (Vec::new(), BTreeMap::<_, usize>::new());
     for (node, _) in all(store, "nodes") {
-        match obstacle(store, pod, node) {
+        match obstacle(store, pod, node).or(refusal) {
             Some(why) => *reasons.entry(why).or_default() += 1,
             None => suitable.push((servers_on(store, node), node.to_owned())),
         }
@@ -145,10 +154,19 @@ fn obstacle(store: &Store, pod: &Value, name: &str) -> Option<&'static str> {
     let home = volumes::claim_of(store, pod).and_then(|it| volumes::node_of(store, it));
     let rules = &pod["spec"]["affinity"]["podAntiAffinity"];
     let is_exclusive = rules["requiredDuringSchedulingIgnoredDuringExecution"].is_array();
+    let mut taints = node["spec"]["taints"].as_array().into_iter().flatten();
+    let tolerations = pod["spec"]["tolerations"].as_array().into_iter().flatten();
+    let is_tolerated = |taint: &Value| tolerations.clone().any(|it| it["key"] == taint["key"]);
+    let mut selector = pod["spec"]["nodeSelector"]
+        .as_object()
+        .into_iter()
+        .flatten();
     if node["spec"]["unschedulable"] == true {
         Some("node(s) were unschedulable")
-    } else if node["status"]["conditions"][0]["status"] != "True" {
+    } else if !taints.all(is_tolerated) {
         Some("node(s) had untolerated taint(s)")
+    } else if !selector.all(|(key, it)| node["metadata"]["labels"][key] == *it) {
+        Some("node(s) didn't match Pod's node affinity/selector")
     } else if all(store, "pods").any(|(pod, _)| pod == name) {
         Some("Insufficient memory")
     } else if home.is_some_and(|it| it != name) {

@@ -1,6 +1,5 @@
 //! A ResourceQuota on the number of pods.
 
-use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::faults::status;
@@ -25,7 +24,7 @@ pub(crate) fn record_usage(store: &mut Store, pods: usize) {
     }
 }
 
-fn rejection(store: &Store, pod: &str, used: usize) -> Option<String> {
+pub(crate) fn rejection(store: &Store, pod: &str, used: usize) -> Option<String> {
     let hard: usize = one(store, QUOTAS, NAME)?["spec"]["hard"]["pods"]
         .as_str()?
         .parse()
@@ -38,16 +37,15 @@ fn rejection(store: &Store, pod: &str, used: usize) -> Option<String> {
     })
 }
 
-/// The error for a client that creates a pod too many.
-pub(crate) fn response(store: &Store, pod: &Value, used: usize) -> Option<(u16, String)> {
-    let name = pod["metadata"]["name"].as_str().unwrap_or_default();
-    let (code, body) = status(403, "Forbidden", &rejection(store, name, used)?);
-    Some((code, body.to_string()))
+/// The error for a client whose pod is rejected.
+pub(crate) fn response(why: &str) -> (u16, String) {
+    let (code, body) = status(403, "Forbidden", why);
+    (code, body.to_string())
 }
 
-/// Replaces a StatefulSet's new pod with an event if it exceeds the quota. Returns whether it stays.
-pub(crate) fn admit(store: &mut Store, pod: &str, used: usize) -> bool {
-    let Some(why) = rejection(store, pod, used) else {
+/// Replaces a StatefulSet's new pod with an event if it is rejected. Returns whether it stays.
+pub(crate) fn admit(store: &mut Store, pod: &str, rejection: Option<String>) -> bool {
+    let Some(why) = rejection else {
         store.objects.remove(&key("events", pod));
         return true;
     };
