@@ -1,5 +1,6 @@
 //! Incidents that end by pasting what `status` prints, without the loss of an acknowledged write.
 
+mod changed_surroundings;
 mod on_call;
 mod slow_snapshot;
 mod volumes;

@@ -162,6 +162,7 @@ impl<'a> OnCall<'a> {
                     format!("backup-{}", self.backup)
                 }
                 (Some("--encrypt-to"), _) => self.recipient.clone(),
+                (Some("--cpu-limit"), "CPU") => "2".to_owned(),
                 (_, "KEY") => "key.txt".to_owned(),
                 _ => word.to_owned(),
             };
