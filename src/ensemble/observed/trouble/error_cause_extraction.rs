@@ -221,7 +221,7 @@ pub(super) fn is_service_address_missing(message: &str) -> bool {
 /// moment, and an API server that has just started refuses its own controllers until it has read the roles.
 pub(super) fn is_control_plane_initializing(message: &str) -> bool {
     let words = [
-        "error looking up service account",
+        "serviceaccount \"default\" not found",
         "User \"system:serviceaccount:kube-system:",
     ];
     words.iter().any(|words| message.contains(words))
