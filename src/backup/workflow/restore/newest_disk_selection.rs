@@ -123,6 +123,8 @@ pub(super) async fn newest_survivor(
     };
     let damaged = unreadable.keys().copied().collect();
     if let Some((_, error)) = unreadable.pop_first() {
+        let ui = helper.context.ui;
+        unreadable.values().for_each(|it| ui.warning(&ui.word(it)));
         return Err(give_up(error, damaged).await);
     }
     let Some(newest) = newest else {
