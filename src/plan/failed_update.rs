@@ -14,6 +14,8 @@ use crate::plan::rolling::unresponsive::is_loading;
 /// Seconds within which a server with working settings joins, unless it is loading its data.
 const JOIN_SECS: i64 = 120;
 
+const PULL: [PodPart; 3] = [PodPart::Image, PodPart::PullPolicy, PodPart::PullSecrets];
+
 /// A server that has since met another fault needs the cure of that one.
 pub(crate) fn has_dropped_out(seen: &Observed, member: &Member) -> bool {
     seen.has_dropped_out(member) && member.root_cause(seen).is_none() && !member.has_bad_disk(seen)
@@ -54,6 +56,12 @@ pub(crate) fn broken_by_update(seen: &Observed) -> Option<&Member> {
     // Kubernetes does not read `zoo.cfg`, and objects only to the parts that its message names.
     let may_cause = |part: Option<PodPart>| {
         settings::differing(before, now).any(|it| match part {
+            // A registry may answer an unknown name as it does missing credentials.
+            Some(part)
+                if PULL.contains(&part) && PULL.iter().any(|part| it.controls.contains(part)) =>
+            {
+                true
+            }
             Some(part) => it.controls.contains(&part) || it.name == POD_TEMPLATE,
             None => it.name != CONFIG,
         })
