@@ -16,6 +16,7 @@ use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::servers;
 use crate::plan::incident::trial;
 use crate::plan::incident::trial::Outcome;
+use crate::plan::incident::unknown_cause;
 use crate::plan::rolling::canary::DROPPED_OUT;
 use crate::text::Text;
 use crate::text::text;
@@ -95,7 +96,19 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         Outcome::Unplanned => is_healthy,
         outcome => outcome == Outcome::Progress,
     };
-    let step = NextStep::new(found.what, "finish that change").command(found.fix.filter(helps)?);
+    let Some(finish) = found.fix.filter(helps) else {
+        // A second `--undo` would revert the first, and no setting mends a network.
+        let is_undo = seen
+            .change
+            .as_ref()
+            .is_some_and(|it| it.aim.verb == Operation::Undo);
+        let may_help =
+            !is_undo && !seen.is_going_back() && !unknown_cause::has_cut_off_server(seen);
+        let back = Text::from(back.filter(|_| may_help)?);
+        let step = NextStep::new(found.what, "go back, because that change cannot continue");
+        return helps(&back).then(|| step.command(back).unconfirmed());
+    };
+    let step = NextStep::new(found.what, "finish that change").command(finish);
     Some(match back {
         Some(back) => step.otherwise("go back", back),
         None => step,

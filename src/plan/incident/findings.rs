@@ -113,7 +113,7 @@ pub(super) fn gravest(seen: &Observed) -> Option<NextStep> {
 
 fn advice(seen: &Observed, found: Finding) -> Option<NextStep> {
     if trial::only_reads(found.fix.as_ref()?) {
-        let words = "no command is known to cure this".to_owned();
+        let words = unknown_cause::NO_CURE.to_owned();
         return Some(unknown_cause::without_cure(found, words));
     }
     cure(seen, found)

@@ -12,6 +12,9 @@ use crate::health::finding::Finding;
 use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::trial;
 
+pub(super) const NO_CURE: &str = "no command is known to cure this";
+const NO_CAUSE: &str = "the cause is unknown, so no command is known to cure it";
+
 /// Describes a server in trouble. One that looks for a quorum may only be waiting for the others.
 pub(super) fn of_server(seen: &Observed) -> Option<NextStep> {
     let troubled = seen.members.values().filter(|it| it.is_in_trouble(seen));
@@ -23,7 +26,8 @@ pub(super) fn of_server(seen: &Observed) -> Option<NextStep> {
         .into_iter()
         .flat_map(|it| it.findings(seen));
     let found = findings.find(|it| it.servers.contains(&member.id))?;
-    let mut words = vec!["the cause is unknown, so no command is known to cure it".to_owned()];
+    let is_diagnosed = member.trouble(seen).is_some_and(|it| it.lasting);
+    let mut words = vec![if is_diagnosed { NO_CURE } else { NO_CAUSE }.to_owned()];
     for (is_reached, verb) in [(false, "cannot reach"), (true, "reaches")] {
         let ids: Vec<ServerId> = peers(member, is_reached).collect();
         words.extend((!ids.is_empty()).then(|| {
@@ -58,4 +62,8 @@ fn peers(member: &Member, is_reached: bool) -> impl Iterator<Item = ServerId> {
 fn is_cut_off(member: &Member, seen: &Observed) -> bool {
     let mut others = peers(member, false).filter_map(|id| seen.members.get(&id));
     others.any(|it| matches!(it.probe, Probe::Answered(_) | Probe::NotServing))
+}
+
+pub(super) fn has_cut_off_server(seen: &Observed) -> bool {
+    seen.members.values().any(|it| is_cut_off(it, seen))
 }
