@@ -2,6 +2,7 @@
 //! An edit can cause almost any symptom, so these come before the diagnosis of a server.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -9,7 +10,6 @@ use crate::ensemble::ServerId;
 use crate::ensemble::diff::ABSENT;
 use crate::ensemble::diff::Difference;
 use crate::ensemble::formatting::servers;
-use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::drift::DifferingObject;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
@@ -38,10 +38,10 @@ pub(super) fn pod_labels(seen: &Observed) -> Option<NextStep> {
         }
     }
     let who = servers(Vec::from_iter(pods.values().flatten().copied()).into_iter());
-    let cause = format!(
-        "the labels {} are missing on the pod of {who}",
-        labels::query(pods.keys().next()?)
-    );
+    let keys = BTreeSet::from_iter(pods.keys().flat_map(Labels::keys).map(String::as_str));
+    keys.first()?;
+    let keys = Vec::from_iter(keys).join(", ");
+    let cause = format!("the labels of {who} differ from the ensemble's settings in {keys}");
     let commands = pods
         .iter()
         .map(|(it, ids)| seen.label_pods_command(ids, it));
@@ -80,10 +80,13 @@ pub(super) fn pod(seen: &Observed) -> Option<NextStep> {
     seen.members.values().find_map(|member| {
         let pod = member.pod.as_ref().filter(|it| !it.deleting)?;
         let is_outdated = member.has_outdated_pod() && !seen.updating;
+        // Admission may rewrite an image too, but it manages no field.
+        let is_edited =
+            pod.is_edited && member.workload.as_ref()?.image.as_ref() != Some(&pod.image);
         let is_late = pod.is_container_pending() && pod.is_overdue(seen.now);
         let is_lasting = member.claim.as_ref().is_some_and(|it| it.lasts());
         let action = "delete its pod, which differs from its StatefulSet's template";
-        ((pod.is_edited || is_outdated)
+        ((is_edited || is_outdated)
             && (is_late || member.is_stuck(seen) && may_be_cause(member, seen))
             && (is_lasting || seen.ensemble()?.is_ephemeral() && pod.never_ran())
             && !pod.is_on_failed_node(seen.now)
