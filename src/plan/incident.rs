@@ -126,18 +126,15 @@ fn first(rules: &[Rule], seen: &Observed) -> Option<NextStep> {
     // During an adoption, the objects differ from the intent on purpose.
     let applies = is_own && seen.unfinished_adoption().is_none();
     let mut steps = rules.iter().filter(|_| applies).filter_map(|it| it(seen));
-    steps.find_map(|step| tried(seen, step))
+    steps.find_map(|step| feasible(seen, step))
 }
 
 /// Drops a step or its alternative if its command is futile. If a step needs a new disk that is
-/// known not to work, the cure for that takes its place.
-fn tried(seen: &Observed, mut step: NextStep) -> Option<NextStep> {
+/// known not to work, the cure for that takes its place, unless the step first saves the data.
+fn feasible(seen: &Observed, mut step: NextStep) -> Option<NextStep> {
     let obstacle = |action: &Action| {
-        action
-            .command
-            .as_ref()
-            .filter(|it| obstacles::needs_new_disk(it))?;
-        obstacles::before_new_disk(seen)
+        let position = obstacles::position_of_new_disk(action.command.as_ref()?)?;
+        Some((obstacles::before_new_disk(seen)?, 0 < position))
     };
     let is_futile = |action: &Action| {
         let command = action.command.as_ref();
@@ -148,17 +145,23 @@ fn tried(seen: &Observed, mut step: NextStep) -> Option<NextStep> {
     if is_futile(&step.action) {
         return None;
     }
-    let Some(mut cure) = obstacle(&step.action) else {
+    let Some((cure, saves_first)) = obstacle(&step.action) else {
         return Some(step);
     };
-    // The servers cannot move to other disks while a pod may still run on a lost node.
-    if cure.action.command.is_none() {
-        cure = servers::node_down(seen).unwrap_or(cure);
+    step.cause = text!("{}, and {}", step.cause, cure.cause);
+    if saves_first {
+        step.action.description += text!(
+            "; that needs a new disk, so first {}",
+            cure.action.description
+        );
+        step.alternative = Some(cure.action);
+    } else {
+        // The servers cannot move to other disks while a pod may still run on a lost node.
+        let lost_node = servers::node_down(seen).filter(|_| cure.action.command.is_none());
+        let cure = lost_node.unwrap_or(cure);
+        (step.action, step.alternative) = (cure.action, cure.alternative);
     }
-    if cure.cause != step.cause {
-        cure.cause = text!("{}, and {}", step.cause, cure.cause);
-    }
-    Some(cure)
+    Some(step)
 }
 
 /// Returns a server that the wait depends on, and that will not come back by itself.

@@ -25,6 +25,13 @@ use crate::text::text;
 
 const RESOURCES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
 
+/// How the taints begin that mark the control plane, and the nodes that an autoscaler is removing.
+const RESERVED: [&str; 3] = [
+    "node-role.kubernetes.io/",
+    "ToBeDeletedByClusterAutoscaler",
+    "karpenter.sh/",
+];
+
 /// Returns the nodes that could run a server if they were empty.
 fn suitable<'a>(ensemble: &Ensemble, nodes: &'a [Node]) -> Vec<&'a Node> {
     let pod = manifest::pod::first_template(ensemble)
@@ -134,12 +141,19 @@ pub(crate) fn mismatch<'a>(
     pod: &PodSpec,
     nodes: impl IntoIterator<Item = &'a Node>,
 ) -> Option<PodPart> {
-    let parts = nodes.into_iter().map(|node| match is_selected(pod, node) {
-        true => lasting_taints(pod, node)
-            .first()
-            .map(|_| PodPart::Tolerations),
-        false => Some(PodPart::NodeSelector),
-    });
+    let is_open = |node: &&Node| {
+        let is_reserved = |it: &&Taint| RESERVED.iter().any(|start| it.key.starts_with(start));
+        !lasting_taints(pod, node).iter().any(is_reserved)
+    };
+    let parts = nodes
+        .into_iter()
+        .filter(is_open)
+        .map(|node| match is_selected(pod, node) {
+            true => lasting_taints(pod, node)
+                .first()
+                .map(|_| PodPart::Tolerations),
+            false => Some(PodPart::NodeSelector),
+        });
     parts.collect::<Option<Vec<PodPart>>>()?.into_iter().max()
 }
 
@@ -152,10 +166,18 @@ pub(crate) fn demands_no_more(new: &Pod, old: &Pod) -> bool {
             RESOURCES
                 .iter()
                 .all(|it| pod_request(new, it) <= pod_request(old, it))
-                && new.node_selector == old.node_selector
-                && new.affinity == old.affinity
-                && new.tolerations == old.tolerations
         })
+        && has_same_placement(new, old)
+}
+
+/// Whether two pods select and tolerate the same nodes.
+pub(crate) fn has_same_placement(new: &Pod, old: &Pod) -> bool {
+    let specs = new.spec.as_ref().zip(old.spec.as_ref());
+    specs.is_some_and(|(new, old)| {
+        new.node_selector == old.node_selector
+            && new.affinity == old.affinity
+            && new.tolerations == old.tolerations
+    })
 }
 
 fn tolerates(pod: &PodSpec, taint: &Taint) -> bool {

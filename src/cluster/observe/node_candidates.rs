@@ -37,7 +37,7 @@ const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 pub(crate) async fn add_offers(cluster: &Cluster, seen: &mut Observed) {
     let (nodes, classes) = futures::join!(all_nodes(cluster), storage_classes(cluster));
     seen.inspection.nodes = nodes.map_or(Fact::Unknown, |it| Fact::Known(it.into()));
-    let (Ok(mut classes), Some(ensemble)) = (classes, seen.ensemble()) else {
+    let (Ok(classes), Some(ensemble)) = (classes, seen.ensemble()) else {
         return;
     };
     // A cluster without any StorageClass gets its volumes from an administrator, as they are needed.
@@ -51,9 +51,7 @@ pub(crate) async fn add_offers(cluster: &Cluster, seen: &mut Observed) {
     } else {
         Fact::Known(false)
     };
-    classes.sort_by_key(|(_, is_default)| !is_default);
-    let names = classes.into_iter().map(|(name, _)| name);
-    seen.inspection.storage_classes = Fact::Known(names.collect());
+    seen.inspection.storage_classes = Fact::Known(classes);
 }
 
 pub(crate) async fn add_node_candidates(cluster: &Cluster, seen: &mut Observed) {

@@ -87,8 +87,8 @@ pub(crate) struct Inspection {
     pub(crate) zones: Fact<BTreeMap<ServerId, String>>,
     /// The cluster's nodes. Fetched only if a server is in trouble or needs a new disk.
     pub(crate) nodes: Fact<Arc<[Node]>>,
-    /// The StorageClasses, with the default one first. Fetched with the nodes.
-    pub(crate) storage_classes: Fact<Vec<String>>,
+    /// The StorageClasses, and whether each is the default. Fetched with the nodes.
+    pub(crate) storage_classes: Fact<Vec<(String, bool)>>,
     /// Whether a new claim would find neither its StorageClass nor a free volume.
     pub(crate) lacks_storage_class: Fact<bool>,
     /// The nodes that each unschedulable server could use.

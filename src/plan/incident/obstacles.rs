@@ -11,6 +11,7 @@ use serde_json::Value;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::notation::Consent::ReplaceDisks;
 use crate::ensemble::observed::trouble::obstacle::Obstacle;
@@ -19,7 +20,9 @@ use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::settings;
 use crate::ensemble::settings::definition::Kind;
 use crate::ensemble::settings::definition::PodPart;
+use crate::ensemble::settings::definition::Reset;
 use crate::ensemble::settings::definition::Setting;
+use crate::ensemble::settings::servers::CPU;
 use crate::health::finding::recreate_command;
 use crate::manifest::pod::first_template;
 use crate::plan::incident::commands;
@@ -31,6 +34,14 @@ use crate::plan::incident::trial;
 use crate::plan::scheduling;
 use crate::text::Text;
 use crate::text::text;
+
+/// The parts that ask nothing of the cluster if their setting has its default.
+const OPTIONAL: [PodPart; 4] = [
+    PodPart::AntiAffinity,
+    PodPart::TopologySpread,
+    PodPart::PriorityClass,
+    PodPart::PullPolicy,
+];
 
 /// A rejected pod comes before a replacement, whose new pod would be rejected too.
 pub(super) fn rejected_pod(seen: &Observed) -> Option<NextStep> {
@@ -44,7 +55,19 @@ pub(super) fn pending_pod(seen: &Observed) -> Option<NextStep> {
 }
 
 fn of_server(seen: &Observed, member: &Member) -> Option<NextStep> {
-    let obstacle = member.obstacle(seen)?;
+    let mut obstacle = member.obstacle(seen)?;
+    // The scheduler also names nodes that are not meant for the servers, beside those that have failed.
+    let is_placement = matches!(
+        obstacle.part,
+        Some(PodPart::NodeSelector | PodPart::Tolerations)
+    );
+    if is_placement
+        && let Some(nodes) = usable_nodes(seen, Some(member))
+        && member.pod.is_some()
+        && before_new_pod(seen, nodes).is_none()
+    {
+        obstacle = Obstacle::of_nodes(None, None);
+    }
     // Such a diagnosis knows the exact cure.
     let fix = member.trouble(seen).and_then(|it| it.fix);
     if fix.is_some_and(|it| !trial::only_reads(&it)) {
@@ -71,7 +94,10 @@ fn of_server(seen: &Observed, member: &Member) -> Option<NextStep> {
     }
     let is_pinned = matches!(member.root_cause(seen), Some(RootCause::NoRoom(Some(_))));
     let moved = servers::or_move(step.clone(), seen, member);
-    if is_pinned && obstacle.is_shortage && moved.alternative.is_some() {
+    let has_other_node =
+        usable_nodes(seen, None).is_some_and(|it| before_new_pod(seen, it).is_none());
+    let can_move = obstacle.is_shortage || is_placement && has_other_node;
+    if is_pinned && can_move && moved.alternative.is_some() {
         return Some(moved);
     }
     Some(with_own_cure(step, seen, &obstacle, Some(member)))
@@ -79,7 +105,8 @@ fn of_server(seen: &Observed, member: &Member) -> Option<NextStep> {
 
 /// Returns the step for whatever is known to keep a server from starting on a new disk.
 pub(crate) fn before_new_disk(seen: &Observed) -> Option<NextStep> {
-    let ensemble = seen.ensemble()?;
+    let is_committed = seen.change.as_ref().is_some_and(|it| it.seeded.is_some());
+    let ensemble = seen.ensemble().filter(|_| !is_committed)?;
     // A restore writes to the first disk, and replaces only the others.
     let keeps_disk = ensemble.roles().len() == 1
         && (seen.claim_of(ServerId::any(1))).is_some_and(|it| it.lasts() && it.phase == "Bound");
@@ -156,12 +183,29 @@ fn own_cure(seen: &Observed, obstacle: &Obstacle, member: Option<&Member>) -> Op
         }
     };
     let offered = match &obstacle.allowed {
-        Some(value) => Some(setting.name.set(value)),
+        Some(allowed) if value(setting, ensemble).as_ref() == Some(allowed) => return None,
+        Some(allowed) => {
+            let is_above = |it: &Quantity| allowed.parse().is_ok_and(|limit: Quantity| limit < *it);
+            let lowers_request =
+                part == PodPart::CpuLimit && ensemble.cpu_request().is_some_and(is_above);
+            Some(
+                setting
+                    .name
+                    .set(allowed)
+                    .and(lowers_request.then(|| CPU.set(allowed))),
+            )
+        }
+        None if OPTIONAL.contains(&part) => Some(without(setting, ensemble)?),
         None => offer(seen, ensemble, setting, member),
     };
     let mut change = offered.unwrap_or_else(|| {
         let placeholder = setting.flag.value_name.unwrap_or_default();
         words += format!(", with a value of your choice for {placeholder}");
+        let classes = seen.inspection.storage_classes.known();
+        if let Some(all) = classes.filter(|it| part == PodPart::ClaimClass && !it.is_empty()) {
+            let names = Vec::from_iter(all.iter().map(|(name, _)| name.as_str()));
+            words += format!(" (the cluster has {})", names.join(", "));
+        }
         match setting.kind {
             Kind::Map => setting.name.set_entry("KEY", "VALUE"),
             _ => setting.name.set(placeholder),
@@ -191,6 +235,16 @@ fn value(setting: &Setting, ensemble: &Ensemble) -> Option<String> {
     (!words.is_empty()).then(|| words.join(", "))
 }
 
+/// Returns the change to the setting's default, unless it has that.
+fn without(setting: &Setting, ensemble: &Ensemble) -> Option<SettingChange> {
+    let Reset::To(_, reset) = setting.reset else {
+        return None;
+    };
+    let mut changed = ensemble.clone();
+    reset(&mut changed);
+    (changed != *ensemble).then(|| setting.name.unset())
+}
+
 /// Returns a change with which the setting asks only for what the cluster has.
 fn offer(
     seen: &Observed,
@@ -200,30 +254,32 @@ fn offer(
 ) -> Option<SettingChange> {
     let (name, pod) = (setting.name, next_pod(seen, ensemble));
     match setting.controls {
-        [
-            PodPart::AntiAffinity
-            | PodPart::TopologySpread
-            | PodPart::PriorityClass
-            | PodPart::PullPolicy,
-        ] => value(setting, ensemble).map(|_| name.unset()),
         [PodPart::ClaimClass] => {
             let present = ensemble.named_storage_class();
-            let mut classes = seen.inspection.storage_classes.known_items();
-            let other = classes.find(|it| Some(it.as_str()) != present);
-            // Without a name, the default class is the one that has failed, if there is one.
-            let is_known = present.is_some() || seen.inspection.lacks_storage_class.is(&true);
-            other.filter(|_| is_known).map(|it| name.set(it))
+            let classes = seen.inspection.storage_classes.known()?;
+            // Without a name, the default class is the one that has failed.
+            let mut others = classes.iter().filter(|(it, is_default)| {
+                present.map_or(!is_default, |name| name != it)
+                    && (*is_default || classes.len() == 1)
+            });
+            others.next().map(|(it, _)| name.set(it))
         }
         [PodPart::NodeSelector] => suiting_most_nodes(seen, member, |node| {
-            let selector = ensemble.placement.node_selector.iter();
-            let edits = selector.filter_map(|(key, wanted)| {
-                match node.metadata.labels.as_ref().and_then(|it| it.get(key)) {
-                    Some(value) => (value != wanted).then(|| name.set_entry(key, value)),
-                    None => Some(name.remove_entry(key)),
-                }
-            });
+            let label =
+                |node: &Node, key: &String| node.metadata.labels.as_ref()?.get(key).cloned();
+            let mut edits = Vec::new();
+            for (key, wanted) in &ensemble.placement.node_selector {
+                // Other servers may be tied to the nodes that still have the value.
+                let is_in_use =
+                    usable_nodes(seen, None)?.any(|it| label(it, key).as_ref() == Some(wanted));
+                edits.extend(match label(node, key) {
+                    Some(value) if value == *wanted => None,
+                    Some(value) if !is_in_use => Some(name.set_entry(key, value)),
+                    _ => Some(name.remove_entry(key)),
+                });
+            }
             let is_open = scheduling::lasting_taints(&pod, node).is_empty();
-            is_open.then(|| edits.collect())
+            is_open.then(|| edits.into_iter().collect())
         }),
         [PodPart::Tolerations] => suiting_most_nodes(seen, member, |node| {
             let present = (setting.value)(ensemble);
@@ -237,32 +293,41 @@ fn offer(
     }
 }
 
-/// Returns the change that the most nodes ask for, of those that can mount the server's disk.
-fn suiting_most_nodes(
-    seen: &Observed,
+/// Returns the nodes that can mount the server's disk, or all nodes without a server.
+fn usable_nodes<'a>(
+    seen: &'a Observed,
     member: Option<&Member>,
-    change: impl Fn(&Node) -> Option<SettingChange>,
-) -> Option<SettingChange> {
+) -> Option<impl Iterator<Item = &'a Node> + use<'a>> {
     let near = member.and_then(|it| seen.inspection.node_candidates.get(&it.id)?.nodes.as_ref());
-    let can_mount = |node: &&Node| {
+    let can_mount = move |node: &&Node| {
         near.is_none_or(|all| {
             all.iter()
                 .any(|it| Some(&it.name) == node.metadata.name.as_ref())
         })
     };
+    Some(seen.inspection.nodes.known()?.iter().filter(can_mount))
+}
+
+/// Returns the change that the most usable nodes ask for.
+fn suiting_most_nodes(
+    seen: &Observed,
+    member: Option<&Member>,
+    change: impl Fn(&Node) -> Option<SettingChange>,
+) -> Option<SettingChange> {
     let mut counts: BTreeMap<SettingChange, usize> = BTreeMap::new();
-    let nodes = seen.inspection.nodes.known()?.iter().filter(can_mount);
+    let nodes = usable_nodes(seen, member)?;
     for change in nodes.filter_map(change).filter(|it| !it.is_empty()) {
         *counts.entry(change).or_default() += 1;
     }
     Some(counts.into_iter().max_by_key(|(_, count)| *count)?.0)
 }
 
-/// Whether a command gives a server a new disk.
-pub(super) fn needs_new_disk(command: &Text) -> bool {
-    let line = command.unscoped();
-    let words = ["kubectl zk replace ", " --quorum", "kubectl zk restore "];
-    words.iter().any(|it| line.contains(it))
-        && !line.contains("--undo")
-        && !line.contains("--secrets-only")
+/// Returns the position in a line of the first command that gives a server a new disk.
+pub(super) fn position_of_new_disk(commands: &Text) -> Option<usize> {
+    commands.unscoped().split(" && ").position(|it| {
+        let words = ["kubectl zk replace ", " --quorum", " --from "];
+        words.iter().any(|word| it.contains(word))
+            && !it.contains("kubectl zk backup ")
+            && !it.contains("--secrets-only")
+    })
 }

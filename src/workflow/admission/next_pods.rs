@@ -27,6 +27,7 @@ use crate::plan::incident::next_step::NextStep;
 use crate::plan::incident::obstacles::before_new_disk;
 use crate::plan::incident::obstacles::before_new_pod;
 use crate::plan::scheduling;
+use crate::plan::scheduling::has_same_placement;
 use crate::text::text;
 
 /// The pod that a serving server gets when it is stopped.
@@ -134,8 +135,7 @@ pub(super) async fn require_suitable_node(
         let volume = volumes.iter().find(|it| it.0 == next.id && next.keeps_disk);
         let nodes = seen.inspection.nodes.known()?.iter();
         let near = nodes.filter(|node| volume.is_none_or(|it| scheduling::can_mount(&it.1, node)));
-        scheduling::mismatch(next.pod.spec.as_ref()?, near.clone())?;
-        before_new_pod(&seen, near)
+        before_new_pod(&seen, near).filter(|_| has_same_placement(&next.pod, &next.unchanged))
     });
     obstacle.map_or(Ok(()), |it| Err(refusal(it)))
 }

@@ -11,14 +11,19 @@ use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::settings::definition::PodPart;
 
 /// The scheduler's filters, last first. The nodes that a later one rejects came closest to fitting.
-const SCHEDULER: [(&str, PodPart); 7] = [
-    ("anti-affinity", PodPart::AntiAffinity),
-    ("topology spread", PodPart::TopologySpread),
-    ("enough free storage", PodPart::ClaimSize),
-    ("insufficient memory", PodPart::Memory),
-    ("insufficient cpu", PodPart::CpuRequest),
-    ("node affinity/selector", PodPart::NodeSelector),
-    ("untolerated taint", PodPart::Tolerations),
+const SCHEDULER: [(&str, Option<PodPart>); 12] = [
+    ("anti-affinity", Some(PodPart::AntiAffinity)),
+    ("topology spread", Some(PodPart::TopologySpread)),
+    ("enough free storage", Some(PodPart::ClaimSize)),
+    ("available persistent volumes", Some(PodPart::ClaimClass)),
+    ("max volume count", None),
+    ("insufficient memory", Some(PodPart::Memory)),
+    ("insufficient cpu", Some(PodPart::CpuRequest)),
+    ("insufficient ", None),
+    ("too many pods", None),
+    ("free ports", None),
+    ("node affinity/selector", Some(PodPart::NodeSelector)),
+    ("untolerated taint", Some(PodPart::Tolerations)),
 ];
 
 /// A policy has its own words, so the most specific phrases come first.
@@ -61,7 +66,8 @@ pub(crate) struct Obstacle {
     pub(crate) part: Option<PodPart>,
     /// Completes "ask the cluster's administrator to".
     pub(crate) request: String,
-    /// Whether the cluster offers too little of something, so that the servers would have to do with less.
+    /// Whether the cluster is short of something, perhaps only for a while, so that the servers would
+    /// have to do with less.
     pub(crate) is_shortage: bool,
     /// A value for that part which the message shows to be allowed.
     pub(crate) allowed: Option<String>,
@@ -110,6 +116,9 @@ impl Obstacle {
 
     fn of_rejection(event: &str) -> Self {
         let message = error_cause_extraction::pod_creation_cause(event);
+        if error_patterns::is_transient(message) {
+            return Self::new(None, "find out why the API server cannot admit the pod");
+        }
         // The names of objects and policies come first, and can contain any word.
         let starts = [
             "forbidden: ",
@@ -127,7 +136,16 @@ impl Obstacle {
         } else {
             &POD_ADMISSION
         };
-        let part = named_part(phrases, required.unwrap_or(why));
+        // Of the bounds of a LimitRange, only the first is considered.
+        let (subject, bound) = why.split_once(" usage per ").unzip();
+        let is_of_sidecar = required.is_some_and(|it| !it.contains("zookeeper-server-"));
+        let part = named_part(phrases, required.or(subject).unwrap_or(why)).map(|it| {
+            if is_of_sidecar {
+                PodPart::Additions
+            } else {
+                it
+            }
+        });
         if let Some(quota) = error_cause_extraction::quota_name(message) {
             if required.is_none() {
                 return Self::new(part, format!("raise ResourceQuota {quota}")).shortage();
@@ -141,13 +159,15 @@ impl Obstacle {
             };
         }
         if error_cause_extraction::is_limit_range_violation(message) {
-            let bound = why.split_once(" usage per ").and_then(|(_, rest)| {
+            let bound = bound.and_then(|rest| {
                 let bound = rest.split_once(" is ")?.1.split([',', ' ']).next()?;
                 Some(bound.trim_end_matches('.').to_owned())
             });
             return Self {
                 allowed: bound,
-                is_shortage: why.contains("maximum memory") || why.contains("maximum storage"),
+                is_shortage: subject.is_some_and(|it| {
+                    it.ends_with("maximum memory") || it.ends_with("maximum storage")
+                }),
                 ..Self::new(
                     part,
                     "admit the pod, by changing the namespace's LimitRange",
@@ -178,10 +198,20 @@ impl Obstacle {
             let why = trouble.what.replace(&pod.image, "");
             let part = named_part(&PULL, &format!("{reason} {why}")).unwrap_or(PodPart::Image);
             let request = format!("make image {} available to the nodes", pod.image);
-            return Some(Self::new(part, request));
+            return Some(Self {
+                is_shortage: !trouble.lasting,
+                ..Self::new(part, request)
+            });
         }
-        let other = pod.other.as_ref().filter(|it| it.holds_up)?;
-        let request = format!("provide what container {} needs", other.name);
+        let other = pod.other.as_ref().filter(|it| it.holds_up);
+        let (reason, _) = pod.waiting.as_ref()?;
+        let own = reason
+            .starts_with("CreateContainer")
+            .then_some(&pod.container);
+        let request = format!(
+            "provide what container {} needs",
+            other.map(|it| &it.name).or(own)?
+        );
         let is_own = seen.ensemble()?.pod_template.is_some();
         Some(Self::new(is_own.then_some(PodPart::Additions), request))
     }
@@ -191,7 +221,9 @@ impl Member {
     /// Returns `None` while the pod may still start by itself, and if its node or disk is at fault.
     pub(crate) fn obstacle(&self, seen: &Observed) -> Option<Obstacle> {
         let cause = self.root_cause(seen);
-        if !self.is_stuck(seen) && !matches!(cause, Some(RootCause::Quota(_))) {
+        // A webhook that is down for a moment looks like one that is gone.
+        let is_refused = self.pod.is_none() && seen.may_be_bootstrapped();
+        if !self.is_stuck(seen) && !is_refused {
             return None;
         }
         let Some(pod) = &self.pod else {
@@ -203,7 +235,7 @@ impl Member {
         };
         match cause {
             Some(RootCause::NoRoom(node)) => {
-                let part = named_part(&SCHEDULER, self.scheduler_message(seen)?);
+                let part = named_part(&SCHEDULER, self.scheduler_message(seen)?).flatten();
                 Some(Obstacle::of_nodes(part, node.as_deref()))
             }
             Some(_) => None,
@@ -222,7 +254,7 @@ impl Member {
     }
 }
 
-fn named_part(phrases: &[(&str, PodPart)], message: &str) -> Option<PodPart> {
+fn named_part<T: Copy>(phrases: &[(&str, T)], message: &str) -> Option<T> {
     let message = message.to_lowercase();
     let found = phrases.iter().find(|(phrase, _)| message.contains(phrase));
     found.map(|(_, part)| *part)

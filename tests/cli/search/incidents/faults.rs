@@ -75,7 +75,7 @@ pub(super) enum Cause {
     /// Someone edits or removes a field.
     Edit(Edit),
     /// The cluster no longer offers what this part asks for. The administrator helps only if `status`
-    /// has no command.
+    /// has no `update`.
     Withdrawal(PodPart),
 }
 

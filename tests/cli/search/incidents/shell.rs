@@ -70,6 +70,7 @@ fn with_files(scene: &mut Scene, folder: &Path, words: &[&str]) -> Option<Vec<St
             (_, "CPU") => "2".into(),
             ("--storage", "SIZE") => "4Gi".into(),
             ("--memory", "SIZE") => "768Mi".into(),
+            ("--storage-class", "NAME") => "fast".into(),
             ("--image-pull-secret", "NAME") => demands::SECRET.into(),
             ("--pod-label" | "--pod-annotation", "KEY=VALUE") => "team=a".into(),
             (_, "." | "FOLDER") => folder.to_owned(),

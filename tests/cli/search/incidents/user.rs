@@ -108,7 +108,8 @@ impl User {
                 return Err(("too many rounds", step));
             }
             let alternative = Advice::read(&text, "otherwise: ");
-            let is_helpless = advice.command.or(alternative.command).is_none();
+            let mut commands = advice.command.into_iter().chain(alternative.command);
+            let is_helpless = !commands.any(|it| it.starts_with("kubectl zk update "));
             let mut ended = self.ask_administrator(&advice, is_helpless);
             let needs_help = advice.command.is_none() || advice.next.contains("administrator");
             let lacks_backup =
