@@ -164,7 +164,8 @@ async fn reports_findings_and_unknown_results() {
     insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @"
     degraded · a leader that could not be asked · 2 of 3 voters in sync · not all could be asked
     cause: warning: server 2: no answer within 3s
-    next: run this command
+    next: no command is known to cure this
+    otherwise: investigate with this command, which only reads
       kubectl describe pod zk-server-2-0 -n default
 
     Members

@@ -48,6 +48,7 @@ async fn a_pod_that_no_node_takes() {
     error: ensemble zk has no verified quorum yet: no server leads; server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (timed out after 90s)
     hint: cause: no node takes server 2
     hint: next: ask the cluster's administrator to add a node, or make room on one; the server then starts by itself
+    hint: otherwise: change --memory, which is 1Gi, with a value of your choice for SIZE: kubectl zk update zk --memory SIZE -n default
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");

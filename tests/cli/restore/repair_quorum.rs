@@ -3,6 +3,7 @@
 use crate::backup::disk_archives::files;
 use crate::backup::disk_archives::packed;
 use crate::fake::World;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
@@ -170,4 +171,42 @@ async fn the_disk_of_a_removed_server_is_only_copied() {
     );
     world.zk(&restore).await.succeeded();
     assert_eq!(restored(&world), 2);
+}
+
+#[tokio::test(start_paused = true)]
+async fn status_names_the_copies_of_a_repair_that_has_stopped() {
+    let world = without_quorum([(2, 2); 3]).await;
+    let folder = tempfile::tempdir().unwrap();
+    let mut damaged = files("version-2", 2, 1).await;
+    damaged[1].1.push(1);
+    world
+        .servers
+        .helper_pod(|it| it.disks.insert(1, packed(&damaged)));
+    world.zk(&line(&folder)).await.failed();
+    let text = world.zk("status zk").await.stdout;
+    let copy = format!("a readable copy of server 3 as {}", folder.path().display());
+    assert!(text.contains(&copy), "{text}");
+    assert!(
+        text.contains("  kubectl zk repair zk --quorum --lost 1 -n"),
+        "{text}"
+    );
+    let without = format!("{} --lost 1", line(&folder));
+    world.zk(&without).await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn settings_with_which_a_server_has_failed_are_not_given_to_all() {
+    let world = without_quorum([(2, 2); 3]).await;
+    let folder = tempfile::tempdir().unwrap();
+    let crash = PodOutcome::Ended(78, "no such flag");
+    world
+        .api
+        .store(|it| it.controllers.set_new_template_outcome(crash));
+    world
+        .zk("update zk --log-level debug --timeout 20s")
+        .await
+        .failed();
+    let refused = world.zk(&line(&folder)).await;
+    let hint = "go back first: kubectl zk update zk --undo";
+    assert!(refused.failed().stderr.contains(hint), "{refused}");
 }

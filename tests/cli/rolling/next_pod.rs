@@ -247,14 +247,16 @@ async fn a_pod_that_fits_no_node_is_a_question_only_on_a_terminal() {
         .zk_answering("n", "update zk --memory 8Gi")
         .await
         .succeeded();
+    put_node(&world, "node-1", &json!({"unschedulable": true}));
+    let cordoned = world.zk_answering("n", "restart zk").await;
+    assert_says(cordoned.failed(), NO_NODE);
+    // No autoscaler removes a taint, so consent does not help.
     let taint = json!({"taints": [{"key": "a", "effect": "NoSchedule"}]});
-    for spec in [json!({"unschedulable": true}), taint] {
-        put_node(&world, "node-1", &spec);
-        assert_says(
-            world.zk_answering("n", "restart zk").await.failed(),
-            NO_NODE,
-        );
-    }
+    put_node(&world, "node-1", &taint);
+    world.api.reset();
+    let tainted = world.zk("restart zk --yes").await;
+    assert_says(tainted.failed(), "kubectl zk update zk --toleration a -n");
+    assert_eq!(world.api.applied_changes(), "");
     admit(&world, |pod| {
         pod["spec"]["tolerations"] = json!([{"key": "a", "operator": "Exists"}]);
         None
@@ -289,6 +291,17 @@ async fn a_node_must_reach_the_disk_and_keep_the_servers_apart() {
     .await;
     let replaced = world.zk("replace zk --id 3 --dry-run").await;
     assert!(!replaced.succeeded().stderr.contains(NO_NODE), "{replaced}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_claim_is_deleted_while_its_class_is_missing() {
+    let world = ensemble(3, 0).await;
+    let class = json!({"metadata": {"name": "other"}, "provisioner": "csi"});
+    world.api.store(|it| it.put("storageclasses", "", class));
+    world.api.reset();
+    let refused = world.zk("replace zk --id 2 --yes").await;
+    assert_says(refused.failed(), "--storage-class other --replace-disks");
+    assert_eq!(world.api.applied_changes(), "");
 }
 
 #[tokio::test(start_paused = true)]

@@ -412,3 +412,31 @@ async fn a_network_policy_that_blocks_the_election_comes_before_a_quorum_repair(
     world.zk("create zk --no-wait").await.succeeded();
     assert!(world.api.object("networkpolicies", "zk").is_some());
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_change_that_would_only_wait_gives_way_to_the_evidence() {
+    let world = World::with_zk().await;
+    world
+        .servers
+        .set_behaviour(1, Behaviour::Electing(usize::MAX));
+    world.zk("restart zk --timeout 20s").await;
+    world
+        .servers
+        .set_behaviour(1, Behaviour::Electing(usize::MAX));
+    change_pod(&world, 1, |pod| {
+        pod["status"]["conditions"][0]["status"] = "False".into();
+    });
+    let log = "INFO - Notification: my state:LOOKING; n.sid:2, n.state:LEADING, n.leader:2\n\
+        WARN - Cannot open channel to 3 at election address /10.96.0.3:3888\n\
+        WARN - Cannot open secure channel to 2 at election address /10.96.0.2:3888\n\
+        INFO - Notification: my state:LOOKING; n.sid:3, n.state:FOLLOWING, n.leader:2\n";
+    world
+        .api
+        .store(|it| it.logs = [("zk-server-1-0", log)].into());
+    let text = shown(&world).await;
+    let next = "next: the cause is unknown, so no command is known to cure it; by its log, server 1 \
+        cannot reach server 2; by its log, server 1 reaches server 3; ask the cluster's \
+        administrator to check the network of node node-1\n";
+    assert!(text.contains(next), "{text}");
+    assert!(text.contains("is being restarted"), "{text}");
+}

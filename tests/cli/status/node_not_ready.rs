@@ -21,7 +21,8 @@ async fn an_unready_node_is_reported() {
         .api
         .fault(Trigger::Always("get nodes"), ApiFault::Forbidden);
     let told = world.zk("status zk").await.succeeded().stdout.clone();
-    let advice = "cause: warning: server 3: no answer within 3s\nnext: run this command\n  \
+    let advice = "cause: warning: server 3: no answer within 3s\nnext: no command is known to cure this\n\
+                  otherwise: investigate with this command, which only reads\n  \
                   kubectl describe pod zk-server-3-0 -n default\n";
     assert!(told.contains(advice), "{told}");
 }

@@ -51,7 +51,8 @@ async fn a_server_is_down() {
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
     cause: warning: server 3: connection refused
-    next: run this command
+    next: no command is known to cure this
+    otherwise: investigate with this command, which only reads
       kubectl describe pod zk-server-3-0 -n default
 
     SERVER   ROLE       STATE         POD             NODE     LAG   CLIENTS   LATENCY   AGE
@@ -67,7 +68,8 @@ async fn a_server_is_down() {
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
     cause: critical: server 3: it refuses to start: this disk belongs to another ensemble
-    next: run this command
+    next: no command is known to cure this
+    otherwise: investigate with this command, which only reads
       kubectl logs zk-server-3-0 -n default
 
     SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE
@@ -104,7 +106,8 @@ async fn no_quorum() {
     insta::assert_snapshot!(shown(&world).await, @r"
     no quorum · no leader · 0 of 3 voters in sync · needs 2 to serve
     cause: warning: server 2: connection refused
-    next: run this command
+    next: no command is known to cure this
+    otherwise: investigate with this command, which only reads
       kubectl describe pod zk-server-2-0 -n default
 
     SERVER   ROLE   STATE         POD             NODE     LAG   CLIENTS   LATENCY   AGE
@@ -128,7 +131,8 @@ async fn a_server_hangs() {
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 3 of 3 voters in sync · not all could be asked
     cause: warning: server 1: no answer within 3s
-    next: run this command
+    next: no command is known to cure this
+    otherwise: investigate with this command, which only reads
       kubectl describe pod zk-server-1-0 -n default
 
     SERVER   ROLE       STATE         POD             NODE     LAG   CLIENTS   LATENCY   AGE

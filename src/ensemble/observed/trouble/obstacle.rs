@@ -259,3 +259,64 @@ fn named_part<T: Copy>(phrases: &[(&str, T)], message: &str) -> Option<T> {
     let found = phrases.iter().find(|(phrase, _)| message.contains(phrase));
     found.map(|(_, part)| *part)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_rejection_names_its_part_whatever_its_objects_are_called() {
+        for (why, part, allowed) in [
+            (
+                "exceeded quota: cpu, requested: pods=1, used: pods=3, limited: pods=3",
+                None,
+                None,
+            ),
+            (
+                "exceeded quota: q, requested: limits.memory=1Gi, used: limits.memory=2Gi",
+                Some(PodPart::Memory),
+                None,
+            ),
+            (
+                "failed quota: memory: must specify requests.cpu for: zookeeper-server-1",
+                Some(PodPart::CpuRequest),
+                Some("100m"),
+            ),
+            (
+                "failed quota: q: must specify limits.cpu for: sidecar",
+                Some(PodPart::Additions),
+                None,
+            ),
+            (
+                "[minimum cpu usage per Container is 500m, but request is 250m, maximum memory \
+                 usage per Container is 768Mi, but limit is 1Gi]",
+                Some(PodPart::CpuRequest),
+                Some("500m"),
+            ),
+            (
+                "maximum cpu usage per Container is 2.  No limit is specified",
+                Some(PodPart::CpuLimit),
+                Some("2"),
+            ),
+        ] {
+            let event = format!("create Pod p failed error: pods \"image\" is forbidden: {why}");
+            let found = Obstacle::of_rejection(&event);
+            assert_eq!(
+                (found.part, found.allowed.as_deref()),
+                (part, allowed),
+                "{why}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_tainted_control_plane_does_not_hide_why_the_other_nodes_refuse() {
+        let part = |why: &str| {
+            let message =
+                format!("0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 {why}");
+            named_part(&SCHEDULER, &message).flatten()
+        };
+        assert_eq!(part("Too many pods"), None);
+        assert_eq!(part("Insufficient cpu"), Some(PodPart::CpuRequest));
+    }
+}
