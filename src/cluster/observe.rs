@@ -31,6 +31,7 @@ pub(crate) mod security_state;
 pub(crate) mod stalled_leader;
 pub(crate) mod stalled_learners;
 pub(crate) mod third_party;
+pub(crate) mod unlabelled;
 mod user_lockout;
 pub(crate) mod user_logins;
 pub(crate) mod watch;

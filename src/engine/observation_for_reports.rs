@@ -10,9 +10,11 @@ use k8s_openapi::api::networking::v1::NetworkPolicy;
 use tokio::sync::oneshot;
 
 use crate::cluster::Cluster;
+use crate::cluster::change::admission_dry_run::Admission;
+use crate::cluster::change::admission_dry_run::admission;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
-use crate::cluster::change::compare::compare;
+use crate::cluster::change::compare::compare_with;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe;
 use crate::cluster::observe::adoption::add_old_members;
@@ -53,6 +55,7 @@ use crate::cluster::observe::stalled_learners::stalled_learners;
 use crate::cluster::observe::third_party::disks::add_data_directories;
 use crate::cluster::observe::third_party::disks::add_third_party_disks;
 use crate::cluster::observe::third_party::observe_all_third_party;
+use crate::cluster::observe::unlabelled::add_unlabelled;
 use crate::cluster::observe::user_logins::Logins;
 use crate::cluster::observe::user_logins::add_users;
 use crate::cluster::server::probe_options::Depth as ProbeDepth;
@@ -64,6 +67,7 @@ use crate::engine::ensemble_lookup::not_found;
 use crate::engine::pod_references;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::diff::Naming;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::drift::DifferingObject;
@@ -71,6 +75,7 @@ use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::error::Error;
 use crate::health::checks::disk_forecast;
 use crate::health::failure_domains::crowded_nodes;
+use crate::manifest::restore_pods_and_claims::swap_pod;
 
 /// The maximum number of ensembles whose certificates are observed concurrently.
 const CONCURRENCY: usize = 16;
@@ -316,6 +321,8 @@ async fn inspect(
             seen.inspection.backups = backups;
         }
     }
+    // The table of several ensembles has no next steps.
+    let shows_steps = is_single || depth > Depth::Status;
     for seen in all {
         if depth < Depth::Status {
             seen.inspection.backups = Fact::Unknown;
@@ -339,9 +346,14 @@ async fn inspect(
         if let Depth::Volumes { always } = depth {
             add_volume_usage(context, seen, always).await;
         }
-        if has_advice {
+        let is_own = seen.is_managed() || seen.has_lost_intent();
+        if shows_steps && is_own && seen.namespace == cluster.namespace {
+            Box::pin(add_unlabelled(cluster, seen)).await;
+        }
+        if shows_steps && has_advice {
             Box::pin(add_node_candidates(cluster, seen)).await;
             Box::pin(add_differences(cluster, seen)).await;
+            Box::pin(add_restore_rejection(cluster, seen)).await;
         }
         if has_advice && depth >= Depth::Diagnostics && !crowded_nodes(seen).is_empty() {
             seen.inspection.bound_disks = Some(Box::pin(bound_disks(cluster, seen)).await);
@@ -360,10 +372,27 @@ async fn inspect(
 async fn add_differences(cluster: &Cluster, seen: &mut Observed) {
     let has_trouble = seen.members.values().any(|it| it.is_in_trouble(seen));
     if let Some(desired) = seen.ensemble().filter(|_| has_trouble)
-        && let Ok(all) = compare(cluster, desired, CompareMethod::Reading).await
+        && let Ok(all) = compare_with(cluster, desired, CompareMethod::Reading, Naming::User).await
     {
         let differing = |Compared { object, fields, .. }| DifferingObject { object, fields };
         seen.inspection.differences = Fact::Known(all.into_iter().map(differing).collect());
+    }
+}
+
+/// Tries the next helper pod of a restore that can no longer be undone, in a dry run.
+async fn add_restore_rejection(cluster: &Cluster, seen: &mut Observed) {
+    let change = seen.change.as_ref().filter(|it| it.aim.verb.reseeds_data());
+    let is_waiting = change.is_some_and(|it| it.seeded.is_some() && !it.is_lease_held(seen.now));
+    if let Some(pod) = seen
+        .ensemble()
+        .filter(|_| is_waiting)
+        .and_then(|it| swap_pod(it, ""))
+    {
+        seen.inspection.restore_rejection = match admission(cluster, &pod).await {
+            Admission::Rejected(fault) => Fact::Known(Some(fault.reason())),
+            Admission::Unknown(_) => Fact::Unknown,
+            _ => Fact::Known(None),
+        };
     }
 }
 

@@ -95,6 +95,8 @@ pub(crate) struct Inspection {
     pub(crate) node_candidates: Fact<BTreeMap<ServerId, NodeCandidates>>,
     /// The objects that differ from the settings. Fetched only if a server is in trouble.
     pub(crate) differences: Fact<Vec<DifferingObject>>,
+    /// The objects that seem to be missing, because they have lost the ensemble's labels.
+    pub(crate) unlabelled: Fact<Vec<String>>,
     /// The reasons for recent evictions of each server's pod, newest last.
     pub(crate) evictions: Fact<BTreeMap<ServerId, Vec<String>>>,
     /// Fetched only if a server serves.
@@ -116,6 +118,8 @@ pub(crate) struct Inspection {
     pub(crate) restore_helper: Fact<Option<Box<RestoreHelper>>>,
     /// The ResourceQuota that has no room for that pod, if there is one.
     pub(crate) restore_quota: Fact<Option<String>>,
+    /// Why admission rejects that pod for another reason, if it does.
+    pub(crate) restore_rejection: Fact<Option<String>>,
     /// The runs of the chart's CronJob, which are unknown if the request failed.
     pub(crate) daily_runs: Option<Fact<Option<Backups>>>,
 

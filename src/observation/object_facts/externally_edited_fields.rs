@@ -81,6 +81,10 @@ pub(super) fn entries(metadata: &ObjectMeta) -> impl Iterator<Item = &ManagedFie
     entries.filter(|entry| entry.subresource.as_deref().unwrap_or_default().is_empty())
 }
 
+pub(crate) fn is_written_by_plugin(metadata: &ObjectMeta) -> bool {
+    entries(metadata).any(is_ours)
+}
+
 pub(super) fn has_several_spec_managers(metadata: &ObjectMeta) -> bool {
     let all = entries(metadata).filter_map(fields);
     1 < all.filter(|it| it.contains_key(SPEC)).count()

@@ -19,7 +19,7 @@ const RELABEL: &str = "restore the labels";
 /// Every other command needs the intent, and finds the objects by their labels.
 pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
     findings::step(seen, &["relabelled"], RELABEL)
-        .or_else(|| unlabelled_stateful_sets(seen))
+        .or_else(|| unlabelled_objects(seen))
         .or_else(|| start_over(seen))
         .or_else(|| {
             let action = "correct that first, because no other command works";
@@ -31,24 +31,28 @@ pub(super) fn unusable_intent(seen: &Observed) -> Option<NextStep> {
         })
 }
 
-/// A StatefulSet that controls a pod exists, unless the garbage collector has yet to see its deletion.
-fn unlabelled_stateful_sets(seen: &Observed) -> Option<NextStep> {
-    seen.ensemble()
-        .filter(|_| seen.missing_rights.is_empty() && !seen.is_deleting_stateful_sets())?;
+fn unlabelled_objects(seen: &Observed) -> Option<NextStep> {
+    // A StatefulSet that controls a pod exists, unless the garbage collector has yet to see its deletion.
+    let knows_sets = seen.ensemble().is_some()
+        && seen.missing_rights.is_empty()
+        && !seen.is_deleting_stateful_sets();
     let unlisted = |member: &Member| {
         let pod = member.pod.as_ref().filter(|it| !it.deleting)?;
         let name = seen.name.stateful_set(member.id);
         let set = ObjectRef::new("statefulset", &name).to_string();
         (member.workload.is_none() && pod.owner.as_ref() == Some(&set)).then_some(set)
     };
-    let sets: Vec<String> = seen.members.values().filter_map(unlisted).collect();
-    if sets.is_empty() {
-        return None;
-    }
-    let cause = format!("the ensemble's labels are missing on {}", sets.join(", "));
-    let label = restore_labels_command(&seen.name, sets);
+    let sets = seen
+        .members
+        .values()
+        .filter(|_| knows_sets)
+        .filter_map(unlisted);
+    let all = Vec::from_iter(sets.chain(seen.inspection.unlabelled.known_items().cloned()));
+    all.first()?;
+    let cause = format!("the ensemble's labels are missing on {}", all.join(", "));
+    let label = restore_labels_command(&seen.name, all);
     let step = NextStep::new(cause, RELABEL).command(label);
-    Some(step.explains(&["no-statefulset"]))
+    Some(step.explains(&["no-statefulset", "no-intent", "unsealed", "no-budget"]))
 }
 
 /// `create` cannot tell a majority of disks that was never created from one that was deleted.
