@@ -29,6 +29,14 @@ pub(crate) fn servers(seen: &Observed) -> BTreeMap<ServerId, Ensemble> {
 pub(crate) fn proven_servers(seen: &Observed, goes_back: bool) -> BTreeMap<ServerId, Ensemble> {
     let mut all = servers(seen);
     let Some(before) = seen.intent_before_update() else {
+        // Without an update, only an edit gives a pod another TLS stage, with which it cannot join.
+        for (id, settings) in all.iter_mut().filter(|_| !seen.updating) {
+            if let Some(stored) = seen.ensemble().filter(|_| seen.response_of(*id).is_none())
+                && stored.security.stage() != settings.security.stage()
+            {
+                settings.security = stored.security.clone();
+            }
+        }
         return all;
     };
     for (id, settings) in &mut all {
