@@ -312,6 +312,12 @@ fn settle_by(seen: &mut Observed, list: &Membership) {
     let members = seen.members.values_mut();
     for member in members.filter(|it| it.workload.is_some() && starts(it)) {
         let mode = mode(list, member.id, leader);
+        // A Service that had no pod to select gets the new one.
+        if let (None, Fact::Known(routes)) = (&member.pod, &mut seen.routes)
+            && let Some(route) = routes.get_mut(&seen.name.peer_service(member.id))
+        {
+            route.servers.insert(member.id);
+        }
         member.pod = Some(running_pod(member));
         member.probe = Probe::Answered(Box::new(answer(list, mode)));
     }
