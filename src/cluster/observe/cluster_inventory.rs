@@ -22,9 +22,12 @@ use crate::observation::assemble::assemble_ensemble;
 use crate::observation::assemble::ensemble_names;
 use crate::observation::object_lists::ObjectLists;
 
-/// The annotation that marks the default storage class (Kubernetes: "Change the default
+/// The annotations that mark the default storage class (Kubernetes: "Change the default
 /// StorageClass").
-const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
+const DEFAULT_CLASS: [&str; 2] = [
+    "storageclass.kubernetes.io/is-default-class",
+    "storageclass.beta.kubernetes.io/is-default-class",
+];
 
 /// Returns the namespace's ensembles that have pods, without probing servers. Takes one
 /// request, plus one if a pod was created manually, since Services name those ensembles.
@@ -74,8 +77,8 @@ pub(crate) async fn storage_classes(cluster: &Cluster) -> Result<Vec<(String, bo
     let params = ListParams::default().limit(CHUNK);
     let listed = classes.list_metadata(&params).await?;
     let class = |class: &kube::core::PartialObjectMeta<StorageClass>| {
-        let marked = class.annotations().get(DEFAULT_CLASS);
-        (class.name_any(), marked.is_some_and(|it| it == "true"))
+        let is_marked = |key: &&str| class.annotations().get(*key).is_some_and(|it| it == "true");
+        (class.name_any(), DEFAULT_CLASS.iter().any(is_marked))
     };
     Ok(listed.iter().map(class).collect())
 }

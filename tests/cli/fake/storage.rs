@@ -17,7 +17,10 @@ impl Store {
             ("fast", "csi"),
             ("manual", "kubernetes.io/no-provisioner"),
         ] {
-            let class = json!({"metadata": {"name": name}, "provisioner": provisioner});
+            let is_default = (name == "standard").to_string();
+            let annotations = json!({"storageclass.kubernetes.io/is-default-class": is_default});
+            let metadata = json!({"name": name, "annotations": annotations});
+            let class = json!({"metadata": metadata, "provisioner": provisioner});
             self.put("storageclasses", "", class);
         }
     }
