@@ -118,7 +118,8 @@ pub(crate) fn cure(seen: &Observed) -> Option<NextStep> {
     if let Some(change) = &mut seen.change {
         change.left = true;
     }
-    first(FAULTS, &seen).filter(|it| Some(it) != changes::failed_update(&seen).as_ref())
+    let failed_update = first(&[changes::failed_update], &seen);
+    first(FAULTS, &seen).filter(|it| Some(it) != failed_update.as_ref())
 }
 
 fn first(rules: &[Rule], seen: &Observed) -> Option<NextStep> {

@@ -336,10 +336,11 @@ pub(crate) fn refusal(goal: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
         |is: &dyn Fn(&Member) -> bool| seen.members.values().find(|it| is(it)).map(|it| it.id);
     let silent = unreachable_refusal(seen);
     // Without a quorum, a server that runs may only lack its peers, and a lost disk blocks going back.
-    let has_failed = |it: &&Member| {
+    let has_failed = |it: &Member| {
         seen.leader().is_some() || it.is_stuck(seen) && seen.losing_disks().is_empty()
     };
-    let failed = broken_by_update(seen).filter(has_failed);
+    let failed =
+        broken_by_update(seen).filter(|it| has_failed(it) && seen.max_buffer_fix().is_none());
     let failed = failed.map(|it| Refusal::FailedUpdate(it.id));
     if goal.verb == Operation::Restore {
         let is_scaling = seen.leader().is_some() && seen.is_scaling();

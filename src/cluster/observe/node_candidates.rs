@@ -69,8 +69,11 @@ pub(crate) async fn add_node_candidates(cluster: &Cluster, seen: &mut Observed) 
         .filter(|it| it.scheduler_message(seen).is_some());
     let pending: Vec<ServerId> = pending.map(|it| it.id).collect();
     let is_down = |it: &Member| it.is_in_trouble(seen) || it.root_cause(seen).is_some();
-    if !pending.is_empty() || !seen.losing_disks().is_empty() || seen.members.values().any(is_down)
-    {
+    let is_restoring = seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.verb.reseeds_data());
+    if is_restoring || !seen.losing_disks().is_empty() || seen.members.values().any(is_down) {
         Box::pin(add_offers(cluster, seen)).await;
     }
     if pending.is_empty() {

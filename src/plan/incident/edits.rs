@@ -124,15 +124,19 @@ fn edits<'a>(
     fields.retain(|it| !it.field.starts_with("metadata."));
     let is_peer_service = |id: &ServerId| seen.name.peer_service(*id) == name;
     if name == seen.name.stateful_set(member.id) {
-        // Without a trace of an editor, a field may also differ because of admission, an unfinished
-        // update or an earlier release. Only a removal leaves no trace.
+        // A removal leaves no trace of its editor. Without one, a field may also differ because of an
+        // unfinished update, an earlier release or admission.
         let config = config_maps::config(seen.ensemble()?).metadata.name?;
+        let is_earlier = |it: &String| it.starts_with(&seen.name.config_prefix()) && *it != config;
         let is_current = is_applied
             && !seen.lacks_update(member)
-            && member.workload.as_ref()?.config_maps.contains(&config);
+            && !member.workload.as_ref()?.config_maps.iter().any(is_earlier);
         let has_editor = seen.has_template_drift(member.id);
         fields.retain(|it| {
-            has_editor || is_current && (it.have == ABSENT || it.field.contains(".metadata."))
+            // A required field that was removed is read as empty, and a plain list is one value.
+            let is_shorter = it.want.starts_with('[') && it.have.len() < it.want.len();
+            let is_removed = is_shorter || [ABSENT, "", "0"].contains(&it.have.as_str());
+            has_editor || is_current && (is_removed || it.field.contains(".metadata."))
         });
     } else if !is_applied
         || !kind.starts_with("networkpolicy") && !seen.members.keys().any(is_peer_service)

@@ -64,6 +64,14 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         let action = format!("ask the cluster's administrator to raise ResourceQuota {quota}");
         return Some(NextStep::new(cause, action));
     }
+    if let Fact::Known(Some(why)) = &seen.inspection.restore_rejection {
+        let action = "ask the cluster's administrator to admit that pod, because no setting can \
+            change before the restore has ended";
+        return Some(NextStep::new(
+            format!("{cause}, and its pod is rejected: {why}"),
+            action,
+        ));
+    }
     obstacle(seen).or_else(|| Some(NextStep::new(cause, "finish that change").command(finish)))
 }
 

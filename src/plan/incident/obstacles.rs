@@ -105,12 +105,22 @@ fn of_server(seen: &Observed, member: &Member) -> Option<NextStep> {
 
 /// Returns the step for whatever is known to keep a server from starting on a new disk.
 pub(crate) fn before_new_disk(seen: &Observed) -> Option<NextStep> {
-    let is_committed = seen.change.as_ref().is_some_and(|it| it.seeded.is_some());
-    let ensemble = seen.ensemble().filter(|_| !is_committed)?;
-    // A restore writes to the first disk, and replaces only the others.
-    let keeps_disk = ensemble.roles().len() == 1
-        && (seen.claim_of(ServerId::any(1))).is_some_and(|it| it.lasts() && it.phase == "Bound");
-    if seen.inspection.lacks_storage_class.is(&true) && !keeps_disk {
+    let (ensemble, change) = (seen.ensemble()?, seen.change.as_ref());
+    // A restore writes to the first disk. Once it has, finishing brings at least that server back.
+    let first = ServerId::any(1);
+    let is_stranded = |it: &Member| {
+        matches!(
+            it.root_cause(seen),
+            Some(RootCause::NodeGone(_) | RootCause::NodeUnknown(_))
+        )
+    };
+    let has_first_disk = seen
+        .claim_of(first)
+        .is_some_and(|it| it.lasts() && it.phase == "Bound")
+        && !seen.members.get(&first).is_some_and(is_stranded)
+        && change.is_none_or(|it| !it.aim.servers.contains(&first));
+    let needs_no_more = ensemble.roles().len() == 1 || change.is_some_and(|it| it.seeded.is_some());
+    if seen.inspection.lacks_storage_class.is(&true) && !(has_first_disk && needs_no_more) {
         let class = ensemble.named_storage_class();
         let cause = match class {
             Some(class) => format!("there is no StorageClass {class} for a new disk"),

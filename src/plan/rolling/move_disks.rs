@@ -81,6 +81,7 @@ pub(crate) fn can_begin(seen: &Observed) -> bool {
     let run = Run::default();
     let all = rollout(seen, &run);
     seen.ensemble().is_some_and(|it| 3 <= it.replicas.get())
+        && !seen.is_scaling()
         && refuse_if_unhealthy(&all, &all.targets).is_none()
 }
 
