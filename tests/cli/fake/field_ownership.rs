@@ -129,6 +129,9 @@ fn list_key(item: &Value) -> Option<String> {
 
 /// Returns a field or an item of a list, which is added if it is missing.
 fn child<'a>(parent: &'a mut Value, step: &str) -> &'a mut Value {
+    if parent.is_null() && step.starts_with("k:") {
+        *parent = json!([]);
+    }
     match parent {
         Value::Array(items) => {
             let found = items

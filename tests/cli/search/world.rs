@@ -115,7 +115,9 @@ impl World {
     /// The API latency, which grows while nothing changes, so that a waiting command polls less
     /// often.
     pub(crate) fn latency(&mut self, actor: usize, asked: &ApiRequest) -> Duration {
-        let looks = asked.verb == "list" && asked.resource == "pods";
+        // An observation also asks for each missing pod by its name.
+        let is_lookup = self.platform.is_some() && asked.parameter("fieldSelector").is_some();
+        let looks = asked.verb == "list" && asked.resource == "pods" && !is_lookup;
         let Idle { reads, looked } = &mut self.idle[actor];
         *reads += 1;
         *looked += u32::from(looks);

@@ -53,7 +53,9 @@ const DEMANDS: [(&str, &str, &str); 5] = [
     ("storage-class", "storageClass", demands::CLASS),
 ];
 
-const TEMPLATE: &str = r#"{"spec": {"containers": [{"name": "zookeeper", "envFrom": [{"secretRef": {"name": "extra"}}]}]}}"#;
+const TEMPLATE: &str = r#"{"spec": {"containers": [{"name": "zookeeper", "env": [
+    {"name": "EXTRA", "valueFrom": {"secretKeyRef": {"name": "extra", "key": "k"}}}
+]}]}}"#;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Setup {
@@ -186,7 +188,7 @@ impl Scenes {
             let mut world = Starts::new().of(setup.size, Start::Nothing, Safeguards::default());
             world.platform = Some(Platform::install(&mut world.store));
             for (resource, name) in [("secrets", demands::SECRET), ("serviceaccounts", "keeper")] {
-                let object = json!({"metadata": {"name": name}});
+                let object = json!({"metadata": {"name": name}, "data": {"k": "dg=="}});
                 world.store.put(resource, "default", object);
             }
             Scene {

@@ -1,6 +1,7 @@
 //! Generates the faults that edit or remove one field that the plugin has set.
 
 use serde_json::Value;
+use serde_json::json;
 
 use crate::fake::objects::Store;
 use crate::search::platform::CLAIMS;
@@ -42,6 +43,9 @@ impl Edit {
         let key = key(self.resource, &self.name.replace("ID", &id.to_string()));
         let before = store.objects.get(&key)?.clone();
         let mut object = before.clone();
+        // The fake records a manager only for the objects that are applied.
+        object["metadata"]["managedFields"] =
+            json!([{"manager": "kubectl-zk", "operation": "Update"}]);
         let value = object.pointer_mut(self.pointer)?;
         if self.removes {
             let (parent, last) = self.pointer.rsplit_once('/')?;
@@ -53,7 +57,7 @@ impl Edit {
             *value = other_value(value);
         }
         store.put(self.resource, "default", object);
-        store.record_edit(&key, &before, true);
+        store.record_edit(&key, &before, !self.removes);
         Some(())
     }
 }

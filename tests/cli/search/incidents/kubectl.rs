@@ -56,6 +56,11 @@ pub(super) fn run(store: &mut Store, words: &[&str]) -> Result<(), String> {
             store.put("configmaps", "default", map);
             return Ok(());
         }
+        "create" if operands[0] == "secret" => {
+            let secret = json!({"metadata": {"name": operands[2]}, "data": {"k": "dg=="}});
+            store.put("secrets", "default", secret);
+            return Ok(());
+        }
         "get" | "describe" | "logs" | "exec" | "wait" => return Ok(()),
         "cordon" | "uncordon" => {
             operands.insert(0, "node");

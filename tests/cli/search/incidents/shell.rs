@@ -63,7 +63,7 @@ fn with_files(scene: &mut Scene, folder: &Path, words: &[&str]) -> Option<Vec<St
             ("--from" | "verify", "FILE") => scene.backup.clone()?,
             ("--pod-template", "FILE") => {
                 let file = folder.join("template.json");
-                fs::write(&file, r#"{"spec": {"enableServiceLinks": false}}"#).unwrap();
+                fs::write(&file, r#"{"spec": {"serviceAccountName": "keeper"}}"#).unwrap();
                 file
             }
             (_, "IMAGE") => "localhost/zookeeper:3.9.7".into(),

@@ -49,7 +49,8 @@ impl Withdrawn {
         let key = key(resource, name);
         store.objects.remove(&key);
         if !is_withdrawn {
-            let object = json!({"metadata": {"name": name}, "provisioner": "csi"});
+            let object =
+                json!({"metadata": {"name": name}, "provisioner": "csi", "data": {"k": "dg=="}});
             store.put(resource, &key.1, object);
         }
     }
@@ -112,9 +113,11 @@ impl Withdrawn {
                 "ErrImageNeverPull",
                 "Container image is not present with pull policy of Never",
             )),
-            PodPart::Additions if container["envFrom"].is_array() => one(store, "secrets", SECRET)
-                .is_none()
-                .then_some(("CreateContainerConfigError", "secret \"extra\" not found")),
+            PodPart::Additions if container["env"].to_string().contains("EXTRA") => {
+                one(store, "secrets", SECRET)
+                    .is_none()
+                    .then_some(("CreateContainerConfigError", "secret \"extra\" not found"))
+            }
             _ => None,
         })?;
         Some(PodState::Waiting(reason, message))
