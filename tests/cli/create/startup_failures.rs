@@ -48,7 +48,6 @@ async fn a_pod_that_no_node_takes() {
     error: ensemble zk has no verified quorum yet: no server leads; server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (timed out after 90s)
     hint: cause: no node takes server 2
     hint: next: ask the cluster's administrator to add a node, or make room on one; the server then starts by itself
-    hint: otherwise: change --memory, which is 1Gi, with a value of your choice for SIZE: kubectl zk update zk --memory SIZE -n default
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");
@@ -147,8 +146,9 @@ async fn an_ensemble_with_data_is_not_to_be_removed() {
         .store(|store| store.controllers.set_outcome("zk-server-2", fate));
     for _ in 0..2 {
         let outcome = world.zk("create zk").await;
-        let hints = "\nhint: kubectl describe pod zk-server-2-0 -n default\nhint: the disks are kept; once the cause is fixed, run the same command again\n";
-        assert!(outcome.failed().stderr.ends_with(hints), "{outcome}");
+        let said = &outcome.failed().stderr;
+        let cure = "available to the nodes; the server then starts by itself\n";
+        assert!(said.ends_with(cure) && !said.contains("delete"), "{said}");
     }
 }
 

@@ -10,6 +10,7 @@ use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::restore::in_place::changes;
 use crate::sample::sample;
+use crate::scale::ensemble;
 
 /// An ensemble in which no server serves. Each disk has an epoch and a number of transactions after
 /// its snapshot.
@@ -196,7 +197,7 @@ async fn status_names_the_copies_of_a_repair_that_has_stopped() {
 
 #[tokio::test(start_paused = true)]
 async fn settings_with_which_a_server_has_failed_are_not_given_to_all() {
-    let world = without_quorum([(2, 2); 3]).await;
+    let world = ensemble(1, 0).await;
     let folder = tempfile::tempdir().unwrap();
     let crash = PodOutcome::Ended(78, "no such flag");
     world

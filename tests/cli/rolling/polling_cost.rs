@@ -21,7 +21,11 @@ async fn waiting_sends_few_requests() {
     let waited = world.zk("create zk -q --timeout 40s").await;
     assert_eq!(waited.exit as u8, 124, "{waited}");
     let log = world.api.log();
-    let lists = |of: &str| log.matches(&format!("list {of} ")).count();
+    // The diagnosis after the timeout reads each object once by its name.
+    let lists = |of: &str| {
+        let all = log.lines().filter(|it| it.contains(&format!("list {of} ")));
+        all.filter(|it| !it.contains("metadata.name=")).count()
+    };
     let looks = lists("pods");
     assert!(30 < looks, "it looks about once a second: {looks}\n{log}");
     for of in [

@@ -261,9 +261,10 @@ async fn it_does_not_come_back() {
     server 2: preparing: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     waiting: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     error: cannot replace server 2 of ensemble zk: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
-    hint: kubectl describe pod zk-server-2-0 -n default
-    hint: kubectl zk status zk -n default
-    hint: once the cause is fixed, run the same command again
+    hint: cause: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
+    hint: next: change --image, which is docker.io/library/zookeeper:3.9.7, with a value of your choice for IMAGE: kubectl zk update zk --image IMAGE -n default
+    hint: otherwise: ask the cluster's administrator to make image docker.io/library/zookeeper:3.9.7 available to the nodes; the server then starts by itself
+    hint: for the step after that: kubectl zk status zk -n default
     ");
 }
 

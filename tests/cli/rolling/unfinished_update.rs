@@ -111,8 +111,9 @@ async fn a_way_back_that_is_stuck() {
         .succeeded();
     cannot_be_pulled(&world, "docker.io/library/zookeeper:3.9.7");
     let stuck = updated(&world, "--undo").await;
-    let go_on = "hint: once the cause is fixed: kubectl zk update zk -n default\n";
-    assert!(stuck.failed().stderr.ends_with(go_on), "{stuck}");
+    let said = &stuck.failed().stderr;
+    let cure = "kubectl zk update zk --image IMAGE -n default\n";
+    assert!(said.contains(cure) && !said.contains("--undo"), "{said}");
 }
 
 /// An edit of an already rolled StatefulSet is detected before success is reported.

@@ -5,6 +5,7 @@ use serde_json::json;
 use crate::apply::applied;
 use crate::apply::apply;
 use crate::fake::World;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
@@ -244,12 +245,11 @@ async fn a_deleted_user_does_not_return_with_a_secret_of_the_servers() {
 #[tokio::test(start_paused = true)]
 async fn a_restore_that_another_change_blocks_writes_no_secret() {
     let site = Site::new("--tls").await;
-    let (world, eviction) = (&site.world, "create pods/zk-server-1-0/eviction");
+    let (world, crash) = (&site.world, PodOutcome::Ended(78, "no such flag"));
     world
         .api
-        .fault(Trigger::Always(eviction), ApiFault::Forbidden);
-    world.zk("update zk --memory 3Gi --yes").await;
-    assert!(world.api.log().contains(eviction));
+        .store(|it| it.controllers.set_new_template_outcome(crash));
+    world.zk("update zk --memory 3Gi --yes").await.failed();
     site.delete("quorum-tls");
     let said = refusal(world, &restore_data(&site)).await;
     assert!(said.contains("cannot restore"), "{said}");

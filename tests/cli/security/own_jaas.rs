@@ -143,6 +143,6 @@ async fn the_flags_that_replace_a_required_login_in_zoo_cfg_are_accepted() {
         .await;
     let (_, flags) = refused.stderr.trim_end().split_once("; use ").unwrap();
     assert_eq!(flags, "--require-auth sasl --tls");
-    let line = format!("update zk {flags} --dry-run");
+    let line = format!("update zk {flags} --dry-run --force");
     world.zk(&line).await.succeeded();
 }

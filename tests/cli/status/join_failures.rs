@@ -1,7 +1,7 @@
 //! `status` and `check` of a server that keeps running and cannot join.
 
-use crate::fake::World;
 use crate::fake::ensemble::Behaviour;
+use crate::scale::ensemble;
 
 const LOG: &str = "\
     2026-12-18 21:13:04,123 [myid:3] - WARN  [QuorumPeer:o.a.z.s.q.Follower@131] - Exception when following the leader\n\
@@ -11,7 +11,7 @@ const LOG: &str = "\
 
 #[tokio::test(start_paused = true)]
 async fn the_cause_is_in_every_format_and_needs_the_log() {
-    let world = World::with_zk().await;
+    let world = ensemble(3, 0).await;
     world
         .servers
         .set_behaviour(3, Behaviour::Electing(usize::MAX));

@@ -26,7 +26,7 @@ async fn no_column_is_left_out() {
     insta::assert_snapshot!(shown, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
     cause: warning: server 3: connection refused
-    next: no command is known to cure this
+    next: the cause is unknown, so no command is known to cure it
     otherwise: investigate with this command, which only reads
       kubectl describe pod zk-server-3-0 -n default
     leader 2 was elected 14m ago, for epoch 1

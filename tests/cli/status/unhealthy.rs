@@ -51,7 +51,7 @@ async fn a_server_is_down() {
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
     cause: warning: server 3: connection refused
-    next: no command is known to cure this
+    next: the cause is unknown, so no command is known to cure it
     otherwise: investigate with this command, which only reads
       kubectl describe pod zk-server-3-0 -n default
 
@@ -106,7 +106,7 @@ async fn no_quorum() {
     insta::assert_snapshot!(shown(&world).await, @r"
     no quorum · no leader · 0 of 3 voters in sync · needs 2 to serve
     cause: warning: server 2: connection refused
-    next: no command is known to cure this
+    next: the cause is unknown, so no command is known to cure it
     otherwise: investigate with this command, which only reads
       kubectl describe pod zk-server-2-0 -n default
 

@@ -34,7 +34,7 @@ async fn it_says_what_was_missing_and_changes_nothing() {
     --- stderr
     error: ensemble zk is not healthy: degraded · leader 2 · 2 of 3 voters in sync · survives no further failure: timed out after 9s
     hint: cause: server 3: connection refused
-    hint: next: no command is known to cure this
+    hint: next: the cause is unknown, so no command is known to cure it
     hint: otherwise: investigate with this command, which only reads: kubectl describe pod zk-server-3-0 -n default
     hint: kubectl zk status zk -n default
     ");
