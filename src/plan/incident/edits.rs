@@ -11,6 +11,7 @@ use crate::ensemble::diff::ABSENT;
 use crate::ensemble::diff::Difference;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::drift::DifferingObject;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::suggestion::command;
@@ -37,8 +38,18 @@ pub(super) fn pod_labels(seen: &Observed) -> Option<NextStep> {
             pods.entry(lost).or_default().push(member.id);
         }
     }
-    let who = servers(Vec::from_iter(pods.values().flatten().copied()).into_iter());
-    let keys = BTreeSet::from_iter(pods.keys().flat_map(Labels::keys).map(String::as_str));
+    let who = servers(
+        pods.values()
+            .flatten()
+            .copied()
+            .collect::<Vec<_>>()
+            .into_iter(),
+    );
+    let keys = pods
+        .keys()
+        .flat_map(Labels::keys)
+        .map(String::as_str)
+        .collect::<BTreeSet<_>>();
     keys.first()?;
     let keys = Vec::from_iter(keys).join(", ");
     let cause = format!("the labels of {who} differ from the ensemble's settings in {keys}");
@@ -71,7 +82,15 @@ pub(super) fn objects(seen: &Observed) -> Option<NextStep> {
         seen.name
     );
     let create = commands::can_create(seen).then(|| create.into());
-    let step = step.command(trial::tried(seen, update).or(create)?);
+    // An update is refused while a server that it would not restart cannot start.
+    let blocks_update = |member: &Member| {
+        let mut all = seen.inspection.differences.known_items();
+        let set = format!("/{}", seen.name.stateful_set(member.id));
+        (member.is_stuck(seen) || member.root_cause(seen).is_some())
+            && !all.any(|it| it.object.ends_with(&set) && edits(it, member, seen).is_some())
+    };
+    let update = trial::tried(seen, update).filter(|_| !seen.members.values().any(blocks_update));
+    let step = step.command(update.or(create)?);
     Some(step.explains(&["foreign-field", "image-differs", "removed-field"]))
 }
 
@@ -84,7 +103,7 @@ pub(super) fn pod(seen: &Observed) -> Option<NextStep> {
         let is_edited =
             pod.is_edited && member.workload.as_ref()?.image.as_ref() != Some(&pod.image);
         let is_late = pod.is_container_pending() && pod.is_overdue(seen.now);
-        let is_lasting = member.claim.as_ref().is_some_and(|it| it.lasts());
+        let is_lasting = member.claim.as_ref().is_some_and(Claim::lasts);
         let action = "delete its pod, which differs from its StatefulSet's template";
         ((is_edited || is_outdated)
             && (is_late || member.is_stuck(seen) && may_be_cause(member, seen))
