@@ -182,7 +182,7 @@ impl Catalogue {
         [&FAULTS, &self.withdrawals, &self.edits]
     }
 
-    /// There are too many edits for every setup, so the others get them only in pairs.
+    /// There are too many edits for every setup, so only one gets them.
     fn singles(&self) -> Vec<Case> {
         let mut cases = Vec::new();
         for setup in setups() {
@@ -197,13 +197,19 @@ impl Catalogue {
         cases
     }
 
-    /// The second fault strikes the next server or the last, which is the first leader.
+    /// The second fault strikes the next server or the last, which is the first leader. The generated
+    /// faults take part with `INCIDENT_KINDS=all`.
     fn random_pair(&self, random: &mut fastrand::Rng) -> Case {
         let setup = random.choice(setups()).unwrap();
         let second = random.choice([setup.size.min(2), setup.size]).unwrap();
+        let kinds = if env::var("INCIDENT_KINDS").is_ok_and(|it| it == "all") {
+            3
+        } else {
+            1
+        };
         let faults = [1, second].map(|id| {
-            let kind = random.choice([0, 0, 1, 2]).unwrap();
-            (*random.choice(self.kinds()[kind]).unwrap(), id)
+            let rows = self.kinds()[random.usize(..kinds)];
+            (*random.choice(rows).unwrap(), id)
         });
         Case::new(setup, faults.into())
     }
@@ -251,7 +257,7 @@ impl Catalogue {
             (all.collect(), pairs.unwrap_or(200))
         } else {
             let few = FEW.into_iter().flat_map(|it| self.matching(it));
-            (Vec::from_iter(few), pairs.unwrap_or(0))
+            (few.collect::<Vec<_>>(), pairs.unwrap_or(0))
         };
         let mut random = fastrand::Rng::with_seed(seed());
         cases.extend((0..count).map(|_| self.random_pair(&mut random)));
