@@ -145,15 +145,15 @@ pub(crate) fn mismatch<'a>(
         let is_reserved = |it: &&Taint| RESERVED.iter().any(|start| it.key.starts_with(start));
         !lasting_taints(pod, node).iter().any(is_reserved)
     };
-    let parts = nodes
-        .into_iter()
-        .filter(is_open)
-        .map(|node| match is_selected(pod, node) {
-            true => lasting_taints(pod, node)
+    let parts = nodes.into_iter().filter(is_open).map(|node| {
+        if is_selected(pod, node) {
+            lasting_taints(pod, node)
                 .first()
-                .map(|_| PodPart::Tolerations),
-            false => Some(PodPart::NodeSelector),
-        });
+                .map(|_| PodPart::Tolerations)
+        } else {
+            Some(PodPart::NodeSelector)
+        }
+    });
     parts.collect::<Option<Vec<PodPart>>>()?.into_iter().max()
 }
 

@@ -47,7 +47,9 @@ fn unlabelled_objects(seen: &Observed) -> Option<NextStep> {
         .values()
         .filter(|_| knows_sets)
         .filter_map(unlisted);
-    let all = Vec::from_iter(sets.chain(seen.inspection.unlabelled.known_items().cloned()));
+    let all = sets
+        .chain(seen.inspection.unlabelled.known_items().cloned())
+        .collect::<Vec<_>>();
     all.first()?;
     let cause = format!("the ensemble's labels are missing on {}", all.join(", "));
     let label = restore_labels_command(&seen.name, all);

@@ -213,7 +213,10 @@ fn own_cure(seen: &Observed, obstacle: &Obstacle, member: Option<&Member>) -> Op
         words += format!(", with a value of your choice for {placeholder}");
         let classes = seen.inspection.storage_classes.known();
         if let Some(all) = classes.filter(|it| part == PodPart::ClaimClass && !it.is_empty()) {
-            let names = Vec::from_iter(all.iter().map(|(name, _)| name.as_str()));
+            let names = all
+                .iter()
+                .map(|(name, _)| name.as_str())
+                .collect::<Vec<_>>();
             words += format!(" (the cluster has {})", names.join(", "));
         }
         match setting.kind {

@@ -161,11 +161,11 @@ impl Wire {
     }
 
     fn word(&mut self, word: &str) {
-        let world = self.world.lock();
-        if let Some(server) = world.disks.server(&self.pod) {
+        let shared = self.world.lock();
+        if let Some(server) = shared.disks.server(&self.pod) {
             let mut text = String::from_utf8(said(&server, word)).unwrap();
             // The recorded client is outside the namespace, so the policy would not have admitted it.
-            if world.platform.is_some() {
+            if shared.platform.is_some() {
                 text = text.replace("10.99.0.1", "127.0.0.1");
             }
             self.told.extend(text.into_bytes());

@@ -104,7 +104,10 @@ pub(super) async fn newest_survivor(
             dispensable.clear();
         }
         if !dispensable.is_empty() {
-            let flags = Vec::from_iter(dispensable.iter().map(|id| format!("--lost {id}")));
+            let flags = dispensable
+                .iter()
+                .map(|id| format!("--lost {id}"))
+                .collect::<Vec<_>>();
             error = error.hint(format!(
                 "or keep its copy, and continue with another server's data: add {}",
                 flags.join(" ")
@@ -124,7 +127,9 @@ pub(super) async fn newest_survivor(
     let damaged = unreadable.keys().copied().collect();
     if let Some((_, error)) = unreadable.pop_first() {
         let ui = helper.context.ui;
-        unreadable.values().for_each(|it| ui.warning(&ui.word(it)));
+        for other in unreadable.values() {
+            ui.warning(&ui.word(other));
+        }
         return Err(give_up(error, damaged).await);
     }
     let Some(newest) = newest else {
@@ -149,8 +154,20 @@ pub(super) async fn newest_survivor(
         return Err(give_up(error, BTreeSet::new()).await);
     }
     let (context, profile) = (helper.context, &newest.data.profile);
-    settings_for_data::require_settings(context, profile, helper.ensemble, Severity::Fatal)
-        .map_err(|error| {
+    require_settings(helper, &newest)?;
+    settings_for_data::warn_of_applications(context.ui, profile);
+    helper.context.ui.status(&format!(
+        "the ensemble continues with the data of server {}",
+        newest.id
+    ));
+    Ok(newest)
+}
+
+/// Refuses data with which the ensemble's servers could not start.
+fn require_settings(helper: &DiskHelper<'_>, newest: &Survivor) -> Result<(), Error> {
+    let (context, profile) = (helper.context, &newest.data.profile);
+    settings_for_data::require_settings(context, profile, helper.ensemble, Severity::Fatal).map_err(
+        |error| {
             let create = command!("kubectl zk create NAME --from {}", newest.copy.display())
                 .arg_if(newest.state().logs != Logs::Complete, "--allow-inexact")
                 .purpose("a new ensemble gets the default settings, and those that the data needs");
@@ -166,13 +183,8 @@ pub(super) async fn newest_survivor(
                 hints: vec![create.into(), update],
                 ..error
             }
-        })?;
-    settings_for_data::warn_of_applications(context.ui, profile);
-    helper.context.ui.status(&format!(
-        "the ensemble continues with the data of server {}",
-        newest.id
-    ));
-    Ok(newest)
+        },
+    )
 }
 
 /// Builds the error for a repair whose disk with the newest data has disappeared.

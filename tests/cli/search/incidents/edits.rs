@@ -94,7 +94,10 @@ pub(super) fn all(store: &Store) -> Vec<Edit> {
         // The content of the other ConfigMaps and of Secrets is immutable.
         let has_data = ["zk", "zk-addresses"].contains(&name) && resource == "configmaps";
         let roots = ["/metadata/labels", "/spec"].into_iter();
-        let mut open = Vec::from_iter(roots.chain(has_data.then_some("/data")).map(str::to_owned));
+        let mut open = roots
+            .chain(has_data.then_some("/data"))
+            .map(str::to_owned)
+            .collect::<Vec<_>>();
         while let Some(pointer) = open.pop() {
             let is_fixed = |(of, start): &(&str, &str)| *of == resource && pointer == *start;
             let Some(value) = object.pointer(&pointer) else {

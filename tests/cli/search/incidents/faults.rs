@@ -123,7 +123,7 @@ pub(super) const FAULTS: [Row; 29] = [
 pub(super) fn of_edit(edit: Edit) -> Row {
     let restart = (edit.resource != "pods").then_some(POD);
     let causes = [Cause::Edit(edit)].into_iter().chain(restart);
-    (edit.name().leak(), Vec::from_iter(causes).leak())
+    (edit.name().leak(), causes.collect::<Vec<_>>().leak())
 }
 
 /// Returns a fault for each part that a setting decides, with the event that makes it matter.

@@ -92,7 +92,10 @@ fn a_node_stops_hearing_the_others_during_a_restart() {
     let (on_call, leader) = (OnCall::begin(&zk), zk.leader());
     let node = zk.node(leader);
     interrupt(&zk, "restart zk");
-    let others = Vec::from_iter(testbed::NODES.into_iter().filter(|it| *it != node));
+    let others = testbed::NODES
+        .into_iter()
+        .filter(|it| *it != node)
+        .collect::<Vec<_>>();
     let partition = Cell::new(Some(testbed::one_way_partition(&node, &others)));
     on_call.recover_with(|request| {
         let is_named = request.contains(&format!("server {leader} cannot reach"))
