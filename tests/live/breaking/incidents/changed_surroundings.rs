@@ -97,6 +97,7 @@ fn a_node_stops_hearing_the_others_during_a_restart() {
         .filter(|it| *it != node)
         .collect::<Vec<_>>();
     let partition = Cell::new(Some(testbed::one_way_partition(&node, &others)));
+    on_call.await_symptom("cannot reach");
     on_call.recover_with(|request| {
         let is_named = request.contains(&format!("server {leader} cannot reach"))
             && request.contains(&format!("network of node {node}"));
