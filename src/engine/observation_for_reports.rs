@@ -70,7 +70,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::diff::Naming;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
-use crate::ensemble::observed::drift::DifferingObject;
+use crate::ensemble::observed::inspection::DifferingObject;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::error::Error;
 use crate::health::checks::disk_forecast;

@@ -9,7 +9,6 @@ use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
-use crate::ensemble::diff::Difference;
 use crate::ensemble::intent::image;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
@@ -83,14 +82,6 @@ pub(crate) fn restore_labels_command(
     command!("kubectl label --overwrite")
         .args(objects)
         .args(labels::query(&labels::common(name)).split(','))
-}
-
-/// An object that differs from what the ensemble's settings produce.
-#[derive(Clone, Debug)]
-pub(crate) struct DifferingObject {
-    /// The object, in the format of `-o name`.
-    pub(crate) object: String,
-    pub(crate) fields: Vec<Difference>,
 }
 
 impl Observed {

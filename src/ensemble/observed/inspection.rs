@@ -12,6 +12,7 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
 use crate::ensemble::certificate::client_record::SecretRegistry;
+use crate::ensemble::diff::Difference;
 use crate::ensemble::intent::network_policy::Ingress;
 use crate::ensemble::intent::pod_template::references::Lookup;
 use crate::ensemble::observed::backup_schedule::Backups;
@@ -19,7 +20,6 @@ use crate::ensemble::observed::backup_schedule::ScheduleAccess;
 use crate::ensemble::observed::claim::Claim;
 use crate::ensemble::observed::copied_namespace::Leftover;
 use crate::ensemble::observed::data_comparison::Comparison;
-use crate::ensemble::observed::drift::DifferingObject;
 use crate::ensemble::observed::hard_quotas::HardQuotas;
 use crate::ensemble::observed::helper_trials::HelperTrials;
 use crate::ensemble::observed::helper_trials::PodTrial;
@@ -143,6 +143,14 @@ impl Inspection {
 }
 
 type RestoreHelper = (ServerId, Pod, Option<Claim>);
+
+/// An object that differs from what the ensemble's settings produce.
+#[derive(Clone, Debug)]
+pub(crate) struct DifferingObject {
+    /// The object, in the format of `-o name`.
+    pub(crate) object: String,
+    pub(crate) fields: Vec<Difference>,
+}
 
 /// The root znode, its children and its grandchildren.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -12,7 +12,7 @@ use crate::ensemble::diff::Difference;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::Claim;
-use crate::ensemble::observed::drift::DifferingObject;
+use crate::ensemble::observed::inspection::DifferingObject;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::suggestion::command;
 use crate::manifest::config_maps;
