@@ -25,7 +25,9 @@ pub(crate) async fn add_unlabelled(cluster: &Cluster, seen: &mut Observed) {
     };
     let find = async {
         let mut found = Vec::new();
-        for map in [name.intent(), name.seal(), name.addresses()] {
+        // A command that has just written the seal knows of it without having listed it.
+        let seal = seen.sealed.is(&false).then(|| name.seal());
+        for map in [name.intent(), name.addresses()].into_iter().chain(seal) {
             if !present.contains(&map) {
                 found.extend(unlabelled::<ConfigMap>(cluster, name, &map).await?);
             }
