@@ -98,10 +98,11 @@ async fn with_default_policy(
     ensemble.network_policy_mode = None;
     let cluster = context.cluster;
     match minimal_pod_observation::intent(cluster, &ensemble.name).await {
-        Ok((Intent::Absent, _)) => {}
         Err(fault) if !fault.is_forbidden() => return Err(fault.into()),
-        // The ensemble exists, or the caller is about to report the missing permission.
-        _ => return Ok(ensemble),
+        // `restore` does not need the right to read the intent.
+        Ok((Intent::Absent, _)) | Err(_) => {}
+        // The caller takes the existing ensemble's policy.
+        Ok(_) => return Ok(ensemble),
     }
     let reason = match current_policies(cluster, &ensemble).await {
         Err(fault) if fault.is_forbidden() => describe(&fault),

@@ -213,6 +213,13 @@ async fn a_namespace_that_is_not_there() {
     insta::assert_snapshot!(outcome.failed().stderr, @"Error from server (NotFound): not now");
 }
 
+#[tokio::test(start_paused = true)]
+async fn a_denied_look_for_the_intent_does_not_cost_the_network_policy() {
+    let (world, outcome) = created(Trigger::Once("get configmaps"), ApiFault::Forbidden).await;
+    outcome.succeeded();
+    assert!(world.api.object("networkpolicies", "zk").is_some());
+}
+
 /// After a fault at any request the command has either failed or finished, and a rerun finishes.
 #[tokio::test(start_paused = true)]
 async fn no_fault_anywhere_is_a_false_success() {
@@ -247,6 +254,11 @@ async fn no_fault_anywhere_is_a_false_success() {
         // In this namespace, discovery serves only a warning.
         let harmless =
             asked.starts_with("create selfsubjectreviews") || asked.starts_with("get discovery");
+        // The defaults are chosen as for a new ensemble if the intent may not be read at that moment.
+        let harmless = harmless
+            || matches!(how, ApiFault::Forbidden)
+                && asked == "get configmaps/zk"
+                && log.lines().nth(k) == Some("list networkpolicies");
         // An apply that conflicts is sent again.
         let retried = matches!(how, ApiFault::Status(409, _))
             && asked.starts_with("patch ")
