@@ -54,10 +54,14 @@ pub(super) async fn check(
         Ok(Some(file)) => Err(refusal(context, ensemble, &backup, &file)),
         Err(error) if matches!(error.kind, Kind::Interrupted | Kind::Terminated) => Err(error),
         Err(error) => {
+            let reason = match &error.lacks {
+                Some(denied) => text!("access was denied ({})", denied.right),
+                None => text!("{}", error),
+            };
             context.ui.warning(&text!(
-                "it is unknown whether {place} has backups of ensemble {name}, which \
-                 starts empty: {}",
-                error
+                "the check of {place} for earlier backups is skipped, and ensemble {name} starts \
+                 empty: {}",
+                reason
             ));
             Ok(())
         }

@@ -505,6 +505,6 @@ async fn backups_of_a_lost_ensemble_forbid_an_empty_one() {
     let outcome = apply(&world, backup, "").await;
     assert_says(
         outcome.succeeded(),
-        "it is unknown whether s3://b/zk/ has backups",
+        "the check of s3://b/zk/ for earlier backups is skipped",
     );
 }
