@@ -212,20 +212,21 @@ impl<'a> Tracked<'a> {
     fn continues_with(&self, next: &LoggedChange<'_>) -> bool {
         let (last, end) = (&self.last, self.incident.end);
         let is_after_election = next.start.zxid >> 32 != end.zxid >> 32;
+        let earlier = self.earlier_change(next.prefix);
+        let earlier = earlier.filter(|(session, _)| *session != next.session);
+        // A script that starts a client for each sibling does not return to one of them.
+        let is_next_sibling = earlier.is_none()
+            && (last.kind, parent(last.prefix)) == (next.kind, parent(next.prefix));
         let pause = if is_after_election && self.incident.sessions.contains(&next.session) {
             LONG_PAUSE
-        } else if (last.kind, parent(last.prefix)) == (next.kind, parent(next.prefix)) {
+        } else if is_next_sibling {
             SCRIPT_PAUSE
         } else {
             SHORT_PAUSE
         };
         // Another session that changes a znode again corrects the incident, or begins its own.
         let is_again = next.start.zxid > end.zxid
-            && self
-                .earlier_change(next.prefix)
-                .is_some_and(|(session, kind)| {
-                    session != next.session && [next.kind, ChangeKind::Deleted].contains(&kind)
-                });
+            && earlier.is_some_and(|(_, kind)| [next.kind, ChangeKind::Deleted].contains(&kind));
         next.start.time.saturating_sub(end.time) <= pause && !is_again
     }
 }
