@@ -301,12 +301,16 @@ async fn cut_off_anywhere_and_run_again() {
     let world = World::with_zk().await;
     world.zk("delete zk --yes").await.succeeded();
     let (left, requests) = (world.api.names(), world.api.count());
+    // The final list of the objects only serves the message about the disks.
+    let log = world.api.log();
+    let mut last_first = log.lines().rev();
+    let final_list = last_first.position(|it| it.starts_with("list statefulsets"));
+    let needed = requests - 1 - final_list.unwrap();
     for k in sample(6, (0..requests).step_by(2)) {
         let world = World::with_zk().await;
         world.api.fault(Trigger::After(k), ApiFault::Drop);
         let cut = world.zk("delete zk --yes --timeout 9s").await;
-        // The final observation (seven requests) only serves the message about the disks.
-        assert!(cut.exit as u8 != 0 || requests - 7 <= k, "{k}: {cut}");
+        assert!(cut.exit as u8 != 0 || needed <= k, "{k}: {cut}");
         world.api.reset();
         let outcome = world.zk("delete zk --yes").await;
         assert!(

@@ -209,6 +209,8 @@ async fn no_run_does_harm_or_hides_an_outage() {
     let world = empty(3);
     put(&world, "persistentvolumeclaims", "backups");
     break_image(&world);
+    // The recorded client has an address that the ensemble's NetworkPolicy would not admit.
+    world.servers.respond_with("10.99.0.1", "127.0.0.1".into());
     // The year ends today, and fewer runs are spread over the whole of it.
     let day_of = |run: u64| -i64::try_from((runs - run) * YEAR / runs).unwrap();
     world.api.set_clock_ahead(24 * day_of(0));

@@ -207,6 +207,11 @@ fn is_told(verb: &VerbSpec, need: &Need, with: &Outcome, outcome: &Outcome) -> b
             if name == "apply" && said.contains(&checked) {
                 return outcome.exit == Exit::Failure && said.contains("kubectl zk rbac apply -n");
             }
+            // The source of a clone needs only the Role of `backup`, with its one Secret.
+            if name == "clone" && said.contains(r#"secrets "zk-quorum-tls" is forbidden"#) {
+                return outcome.exit == Exit::Failure
+                    && said.contains(&role.replace(name, "backup"));
+            }
             let again = said.contains("then run the same command again");
             outcome.exit as u8 == 1
                 && said.contains(&named(need))

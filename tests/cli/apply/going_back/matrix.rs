@@ -26,7 +26,7 @@ const MISTAKES: &[Mistake] = &[
     ("tls: both, ", "tlsSecret: public", "--unset tls-secret"),
     ("", "sasl: true", "--sasl=false"),
     ("sasl: true, ", "requireAuth: sasl", "--require-auth none"),
-    ("", "metrics: false", "--metrics=true"),
+    ("", "metrics: true", "--metrics=false"),
     ("", "antiAffinity: required", "--unset anti-affinity"),
     ("", "topologyKeys: [rack]", "--unset topology-key"),
     ("", "topologySpread: rack", "--unset topology-spread"),
