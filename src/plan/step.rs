@@ -206,9 +206,7 @@ impl Reason {
             _ => false,
         }
     }
-}
 
-impl Reason {
     /// Returns whether the end of the wait is visible in a pod or a probe response.
     pub(crate) fn shows_in_pods(&self) -> bool {
         !matches!(self, Self::Template(_))

@@ -9,7 +9,6 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::plan::durable_majority_checks;
 use crate::plan::observation_queries::needs_force;
 use crate::plan::refusal::Refusal;
@@ -104,13 +103,9 @@ fn refuse_if_unhealthy(rollout: &Rollout<'_>, unmoved: &BTreeSet<ServerId>) -> O
 /// cannot start.
 fn has_unusable_disk(id: ServerId, seen: &Observed) -> bool {
     seen.members.get(&id).is_some_and(|member| {
-        let is_stranded = matches!(
-            member.root_cause(seen),
-            Some(RootCause::NodeGone(_) | RootCause::NodeUnknown(_))
-        );
         member.claim.as_ref().is_some_and(|claim| {
             let has_failed = !claim.marked && member.is_stuck(seen);
-            !claim.lasts() || claim.phase == "Pending" || is_stranded || has_failed
+            !claim.lasts() || claim.phase == "Pending" || member.is_stranded(seen) || has_failed
         })
     })
 }

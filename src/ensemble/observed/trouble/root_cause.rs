@@ -3,6 +3,7 @@
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::disks_and_rescue_hints::NO_SPACE;
 use crate::ensemble::observed::node_candidates::NodeState;
@@ -82,6 +83,22 @@ impl Member {
         } else {
             pod.lacks_memory(seen.now).then_some(RootCause::OutOfMemory)
         }
+    }
+
+    /// Whether its disk ties the server to a node that is gone, or that takes no pod for an unknown reason.
+    pub(crate) fn is_stranded(&self, seen: &Observed) -> bool {
+        matches!(
+            self.root_cause(seen),
+            Some(RootCause::NodeGone(_) | RootCause::NodeUnknown(_))
+        )
+    }
+
+    /// Returns the pod if its deletion would lose no data, and its node could complete that.
+    pub(crate) fn deletable_pod(&self, seen: &Observed) -> Option<&Pod> {
+        let pod = self.pod.as_ref()?;
+        let keeps_data = self.claim.as_ref().is_some_and(Claim::lasts)
+            || seen.ensemble()?.is_ephemeral() && pod.never_ran();
+        (keeps_data && !pod.deleting && !pod.is_on_failed_node(seen.now)).then_some(pod)
     }
 
     /// Returns why the pod has no node, once it has waited too long for one.
