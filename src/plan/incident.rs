@@ -1,9 +1,9 @@
 //! Chooses the next step of an incident, for `status`, `check`, refusals and waits. Holds the order
 //! of the rules. The child modules have the advice for each kind of fault.
 //!
-//! The first rule that applies decides. Steps that save data come first, then those that undo an edit,
-//! then others that lose nothing, and last those that may lose writes. A change is finished only when no fault is left.
-//! A rule does not apply if the planner of its command would make no progress.
+//! The first rule that applies decides. Steps that save data come first, then those that undo an
+//! edit, then others that lose nothing, and last those that may lose writes. A change is finished
+//! only when no fault is left. A rule does not apply if its command would make no progress.
 
 mod changes;
 pub(crate) mod commands;
@@ -62,6 +62,7 @@ const FAULTS: &[Rule] = &[
     servers::hung,
     edits::pod,
     objects::unsealed,
+    obstacles::injected_container,
     obstacles::pending_pod,
     servers::terminating_disk,
     servers::out_of_memory,
@@ -80,7 +81,7 @@ const OTHERS: &[Rule] = &[
     servers::deleted_claim,
     findings::stuck_server,
     findings::blocking_budget,
-    findings::starting_quorum,
+    findings::election,
     changes::unfinished,
     findings::starting_server,
     findings::gravest,

@@ -11,7 +11,6 @@ use crate::ensemble::diff::ABSENT;
 use crate::ensemble::diff::Difference;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::labels::Labels;
-use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::inspection::DifferingObject;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::suggestion::command;
@@ -52,7 +51,14 @@ pub(super) fn pod_labels(seen: &Observed) -> Option<NextStep> {
         .collect::<BTreeSet<_>>();
     keys.first()?;
     let keys = Vec::from_iter(keys).join(", ");
-    let cause = format!("the labels of {who} differ from the ensemble's settings in {keys}");
+    // A pod that is no longer listed may have lost any of them.
+    let is_listed = |id| seen.objects.pod_labels.contains_key(id);
+    let which = if pods.values().flatten().all(is_listed) {
+        ""
+    } else {
+        "one or more of "
+    };
+    let cause = format!("the labels of {who} differ from the ensemble's settings in {which}{keys}");
     let commands = pods
         .iter()
         .map(|(it, ids)| seen.label_pods_command(ids, it));
@@ -97,18 +103,15 @@ pub(super) fn objects(seen: &Observed) -> Option<NextStep> {
 /// A stuck pod keeps an earlier template, or an edit of its own, until it is deleted.
 pub(super) fn pod(seen: &Observed) -> Option<NextStep> {
     seen.members.values().find_map(|member| {
-        let pod = member.pod.as_ref().filter(|it| !it.deleting)?;
+        let pod = member.deletable_pod(seen)?;
         let is_outdated = member.has_outdated_pod() && !seen.updating;
         // Admission may rewrite an image too, but it manages no field.
         let is_edited =
             pod.is_edited && member.workload.as_ref()?.image.as_ref() != Some(&pod.image);
         let is_late = pod.is_container_pending() && pod.is_overdue(seen.now);
-        let is_lasting = member.claim.as_ref().is_some_and(Claim::lasts);
         let action = "delete its pod, which differs from its StatefulSet's template";
         ((is_edited || is_outdated)
             && (is_late || member.is_stuck(seen) && may_be_cause(member, seen))
-            && (is_lasting || seen.ensemble()?.is_ephemeral() && pod.never_ran())
-            && !pod.is_on_failed_node(seen.now)
             && !seen.has_template_drift(member.id))
         .then(|| step(seen, member, action).command(command!("kubectl delete pod {}", pod.name)))
     })

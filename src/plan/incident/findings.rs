@@ -74,9 +74,12 @@ fn is_looking(found: &Finding, seen: &Observed) -> bool {
     found.id == "server-down" && members.all(|it| matches!(it.probe, Probe::NotServing))
 }
 
-/// No change can be finished before there is a quorum.
-pub(super) fn starting_quorum(seen: &Observed) -> Option<NextStep> {
-    starting_server(seen).filter(|_| seen.leader().is_none())
+/// No change can be finished while there is no leader, or a server is looking for it.
+pub(super) fn election(seen: &Observed) -> Option<NextStep> {
+    let mut members = seen.members.values();
+    let is_electing =
+        seen.leader().is_none() || members.any(|it| matches!(it.probe, Probe::NotServing));
+    starting_server(seen).filter(|_| is_electing)
 }
 
 pub(super) fn starting_server(seen: &Observed) -> Option<NextStep> {

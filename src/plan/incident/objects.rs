@@ -12,6 +12,7 @@ use crate::health::finding::recreate_command;
 use crate::plan::incident::commands;
 use crate::plan::incident::findings;
 use crate::plan::incident::next_step::NextStep;
+use crate::plan::incident::unknown_cause;
 
 const RECREATE: &str = "create the missing objects again, which keeps all data";
 const RELABEL: &str = "restore the labels";
@@ -107,7 +108,8 @@ pub(super) fn missing(seen: &Observed) -> Option<NextStep> {
 
 /// Connections outlive a new NetworkPolicy, so it is the cause only once an election fails.
 pub(super) fn blocked_peers(seen: &Observed) -> Option<NextStep> {
-    let is_cut_off = |it: &Member| it.has_looked_long(seen.now);
+    let is_cut_off =
+        |it: &Member| it.has_looked_long(seen.now) || unknown_cause::is_cut_off(it, seen);
     let has_failed = seen.is_majority(is_cut_off)
         || seen.leader().is_some() && seen.members.values().any(is_cut_off);
     let found = findings::first(seen, &["blocked-peers"]).filter(|_| has_failed)?;

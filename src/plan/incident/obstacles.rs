@@ -23,6 +23,7 @@ use crate::ensemble::settings::definition::PodPart;
 use crate::ensemble::settings::definition::Reset;
 use crate::ensemble::settings::definition::Setting;
 use crate::ensemble::settings::servers::CPU;
+use crate::ensemble::suggestion::command;
 use crate::health::finding::recreate_command;
 use crate::manifest::pod::first_template;
 use crate::plan::incident::commands;
@@ -52,6 +53,27 @@ pub(super) fn rejected_pod(seen: &Observed) -> Option<NextStep> {
 pub(super) fn pending_pod(seen: &Observed) -> Option<NextStep> {
     let mut members = seen.members.values().filter(|it| it.pod.is_some());
     members.find_map(|it| of_server(seen, it))
+}
+
+/// A pod keeps a container that admission has added, even after the injection is corrected.
+pub(super) fn injected_container(seen: &Observed) -> Option<NextStep> {
+    let own = next_pod(seen, seen.ensemble()?).init_containers;
+    let mut stuck = seen.members.values().filter(|it| it.is_stuck(seen));
+    stuck.find_map(|member| {
+        let pod = member.deletable_pod(seen)?;
+        let other = pod
+            .other
+            .as_ref()
+            .filter(|it| it.holds_up && !pod.running)?;
+        let request = format!(
+            "{ASK} correct container {}, which admission has added to the pod; then delete the \
+             pod, which keeps its disk",
+            other.name
+        );
+        let delete = command!("kubectl delete pod {}", pod.name);
+        let is_injected = own.iter().flatten().all(|it| it.name != other.name);
+        is_injected.then(|| servers::step(seen, member, request).command(delete))
+    })
 }
 
 fn of_server(seen: &Observed, member: &Member) -> Option<NextStep> {
@@ -108,16 +130,13 @@ pub(crate) fn before_new_disk(seen: &Observed) -> Option<NextStep> {
     let (ensemble, change) = (seen.ensemble()?, seen.change.as_ref());
     // A restore writes to the first disk. Once it has, finishing brings at least that server back.
     let first = ServerId::any(1);
-    let is_stranded = |it: &Member| {
-        matches!(
-            it.root_cause(seen),
-            Some(RootCause::NodeGone(_) | RootCause::NodeUnknown(_))
-        )
-    };
     let has_first_disk = seen
         .claim_of(first)
         .is_some_and(|it| it.lasts() && it.phase == "Bound")
-        && !seen.members.get(&first).is_some_and(is_stranded)
+        && !seen
+            .members
+            .get(&first)
+            .is_some_and(|it| it.is_stranded(seen))
         && change.is_none_or(|it| !it.aim.servers.contains(&first));
     let needs_no_more = ensemble.roles().len() == 1 || change.is_some_and(|it| it.seeded.is_some());
     if seen.inspection.lacks_storage_class.is(&true) && !(has_first_disk && needs_no_more) {
@@ -227,6 +246,8 @@ fn own_cure(seen: &Observed, obstacle: &Obstacle, member: Option<&Member>) -> Op
     if matches!(part, PodPart::ClaimClass | PodPart::ClaimSize) {
         change = change.with(ReplaceDisks);
         words += ", which moves every server to a new disk";
+    } else {
+        words += "; that restarts every server";
     }
     if seen.applied_record().is_some() {
         words += text!("; also {}", seen.advice(&change));

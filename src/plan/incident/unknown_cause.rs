@@ -54,12 +54,12 @@ pub(super) fn without_cure(found: Finding, words: String) -> NextStep {
 
 fn peers(member: &Member, is_reached: bool) -> impl Iterator<Item = ServerId> {
     let contacts = member.pod.iter().flat_map(|it| &it.peer_contacts);
-    let others = contacts.filter(move |(id, it)| **id != member.id && **it == is_reached);
+    let others = contacts.filter(move |(_, it)| **it == is_reached);
     others.map(|(id, _)| *id)
 }
 
 /// Whether the server cannot reach a peer that runs.
-fn is_cut_off(member: &Member, seen: &Observed) -> bool {
+pub(super) fn is_cut_off(member: &Member, seen: &Observed) -> bool {
     let mut others = peers(member, false).filter_map(|id| seen.members.get(&id));
     others.any(|it| matches!(it.probe, Probe::Answered(_) | Probe::NotServing))
 }

@@ -413,30 +413,92 @@ async fn a_network_policy_that_blocks_the_election_comes_before_a_quorum_repair(
     assert!(world.api.object("networkpolicies", "zk").is_some());
 }
 
+/// Returns an ensemble whose restart was interrupted, and whose server 1 has looked for a quorum for
+/// so many seconds, with this log.
+async fn with_looking_server(seconds: u64, log: &'static str) -> World {
+    let world = World::with_zk().await;
+    let look = || {
+        let servers = &world.servers;
+        servers.set_behaviour(1, Behaviour::Electing(usize::MAX));
+    };
+    look();
+    world.zk("restart zk --timeout 20s").await;
+    look();
+    let since = Timestamp::now() - Duration::from_secs(seconds);
+    change_pod(&world, 1, |pod| {
+        let ready = &mut pod["status"]["conditions"][0];
+        ready["status"] = "False".into();
+        ready["lastTransitionTime"] = since.to_string().into();
+    });
+    world
+        .api
+        .store(|it| it.logs = [("zk-server-1-0", log)].into());
+    world
+}
+
+/// The connections of a server stay open for minutes after its peers' packets have ceased to arrive.
+const UNANSWERED_VOTES: &str = "\
+    INFO - Notification: my state:LOOKING; n.sid:2, n.state:LEADING, n.leader:2\n\
+    INFO - Notification: my state:LOOKING; n.sid:1, n.state:LOOKING, n.leader:1\n\
+    INFO - Notification: my state:LOOKING; n.sid:1, n.state:LOOKING, n.leader:1\n";
+
 #[tokio::test(start_paused = true)]
 async fn a_change_that_would_only_wait_gives_way_to_the_evidence() {
-    let world = World::with_zk().await;
-    world
-        .servers
-        .set_behaviour(1, Behaviour::Electing(usize::MAX));
-    world.zk("restart zk --timeout 20s").await;
-    world
-        .servers
-        .set_behaviour(1, Behaviour::Electing(usize::MAX));
-    change_pod(&world, 1, |pod| {
-        pod["status"]["conditions"][0]["status"] = "False".into();
-    });
     let log = "INFO - Notification: my state:LOOKING; n.sid:2, n.state:LEADING, n.leader:2\n\
         WARN - Cannot open channel to 3 at election address /10.96.0.3:3888\n\
         WARN - Cannot open secure channel to 2 at election address /10.96.0.2:3888\n\
         INFO - Notification: my state:LOOKING; n.sid:3, n.state:FOLLOWING, n.leader:2\n";
-    world
-        .api
-        .store(|it| it.logs = [("zk-server-1-0", log)].into());
-    let text = shown(&world).await;
+    let text = shown(&with_looking_server(600, log).await).await;
     let next = "next: the cause is unknown, so no command is known to cure it; by its log, server 1 \
         cannot reach server 2; by its log, server 1 reaches server 3; ask the cluster's \
         administrator to check the network of node node-1\n";
     assert!(text.contains(next), "{text}");
     assert!(text.contains("is being restarted"), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_peer_that_answers_no_vote_is_not_reached() {
+    let text = advice(&with_looking_server(600, UNANSWERED_VOTES).await).await;
+    let evidence = "server 1 cannot reach servers 2 and 3; ask the cluster's administrator";
+    assert!(text.contains(evidence), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_change_is_finished_during_an_election() {
+    let text = advice(&with_looking_server(5, "").await).await;
+    assert!(text.contains("next: wait for it"), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_policy_is_blamed_as_soon_as_a_server_cannot_reach_its_peers() {
+    let world = with_looking_server(5, UNANSWERED_VOTES).await;
+    let spec = json!({"podSelector": {}, "policyTypes": ["Ingress", "Egress"]});
+    let policy = json!({"metadata": {"name": "deny"}, "spec": spec});
+    world
+        .api
+        .store(|it| it.put("networkpolicies", "default", policy));
+    let text = advice(&world).await;
+    assert!(text.starts_with("cause: no NetworkPolicy lets"), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_pod_keeps_an_injected_container_until_it_is_deleted() {
+    let world = World::with_zk().await;
+    world.servers.set_behaviour(1, Behaviour::Refuses);
+    change_pod(&world, 1, |pod| {
+        pod["spec"]["initContainers"] = json!([{"name": "agent", "image": "localhost/agent"}]);
+        let status = &mut pod["status"];
+        status["phase"] = "Pending".into();
+        status["conditions"][0]["status"] = "False".into();
+        status["initContainerStatuses"] = json!([{
+            "name": "agent", "restartCount": 3, "state": {"terminated": {"exitCode": 1}},
+        }]);
+        let server = &mut status["containerStatuses"][0];
+        server["state"] = json!({"waiting": {"reason": "PodInitializing"}});
+        (server["ready"], server["started"]) = (false.into(), false.into());
+    });
+    let text = advice(&world).await;
+    let cure = "correct container agent, which admission has added to the pod; then delete the pod, \
+        which keeps its disk\n  kubectl delete pod zk-server-1-0";
+    assert!(text.contains(cure), "{text}");
 }

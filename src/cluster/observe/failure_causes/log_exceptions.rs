@@ -12,7 +12,9 @@ use crate::cluster::Cluster;
 use crate::cluster::observe::logs;
 use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Tail;
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::json_log;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
@@ -35,20 +37,28 @@ const DEADLINE: Duration = Duration::from_secs(3);
 pub(crate) async fn add_exceptions(cluster: &Cluster, all: &mut [Observed]) {
     let mut reads = Vec::new();
     for seen in all {
+        let serving: Vec<ServerId> = seen.serving().map(|(it, _)| it.id).collect();
         let members = seen.members.values_mut();
-        let looking = members.filter(|it| matches!(it.probe, Probe::NotServing));
-        for pod in looking.filter_map(|it| it.pod.as_mut()) {
-            reads.push(Box::pin(add_exception(cluster, &seen.namespace, pod)));
+        for member in members.filter(|it| matches!(it.probe, Probe::NotServing)) {
+            let read = add_exception(cluster, &seen.namespace, member, serving.clone());
+            reads.push(Box::pin(read));
         }
     }
     let each = stream::iter(reads).for_each_concurrent(CONCURRENCY, |read| read);
     each.await;
 }
 
-async fn add_exception(cluster: &Cluster, namespace: &str, pod: &mut Pod) {
-    if let Some(log) = recent_log(cluster, namespace, pod, ELECTIONS_SECS).await {
+async fn add_exception(
+    cluster: &Cluster,
+    namespace: &str,
+    member: &mut Member,
+    serving: Vec<ServerId>,
+) {
+    if let Some(pod) = &mut member.pod
+        && let Some(log) = recent_log(cluster, namespace, pod, ELECTIONS_SECS).await
+    {
         pod.exception = exception::find_repeated(&log).map(str::to_owned);
-        pod.peer_contacts = exception::peer_contacts(&log);
+        pod.peer_contacts = exception::peer_contacts(&log, member.id, &serving);
     }
 }
 

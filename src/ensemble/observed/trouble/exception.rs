@@ -77,7 +77,14 @@ fn since_joining(log: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns whether the server's last contact with each peer was a vote, and not a failed connection.
-pub(crate) fn peer_contacts(log: &str) -> BTreeMap<ServerId, bool> {
+///
+/// A connection stays open for minutes after its packets have ceased to arrive. But a peer that
+/// serves answers every vote, so it is not reached either if it is silent between two of them.
+pub(crate) fn peer_contacts(
+    log: &str,
+    server: ServerId,
+    serving: &[ServerId],
+) -> BTreeMap<ServerId, bool> {
     let contact = |line: &str| {
         let (id, is_reached) = match line.split_once(log_lines::UNREACHED_PEER.text) {
             Some((start, _)) => (start.rsplit_once(" channel to ")?.1, false),
@@ -85,9 +92,16 @@ pub(crate) fn peer_contacts(log: &str) -> BTreeMap<ServerId, bool> {
         };
         Some((id.parse().ok()?, is_reached))
     };
-    let mut contacts = BTreeMap::new();
+    let (mut contacts, mut own_votes) = (BTreeMap::new(), 0);
     for (id, is_reached) in since_joining(log).filter_map(contact) {
-        contacts.entry(id).or_insert(is_reached);
+        own_votes += usize::from(id == server);
+        if id != server {
+            contacts.entry(id).or_insert(is_reached);
+        } else if own_votes == 2 {
+            for id in serving {
+                contacts.entry(*id).or_insert(false);
+            }
+        }
     }
     contacts
 }
