@@ -78,7 +78,7 @@ pub(crate) fn broken_by_update(seen: &Observed) -> Option<&Member> {
                 is_unproven && !was_down(member) && may_cause(None)
             }
             (Some(_), _) => false,
-            _ if member.has_bad_disk(seen) => false,
+            _ if member.has_bad_disk(seen) || member.lacks_member_list(seen.now) => false,
             _ => member.is_stuck(seen) || is_unproven && is_late(member) && !has_other_cause,
         },
     )
