@@ -37,6 +37,9 @@ const READING: [&str; 8] = [
     "kubectl zk status ",
 ];
 
+/// Longer than any election that a planner waits for.
+const HOUR_SECS: i64 = 3600;
+
 /// What a command would do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
@@ -162,8 +165,11 @@ fn begins(seen: &Observed, goal: &ChangeGoal, next: impl Fn(&Observed, &Run) -> 
         return false;
     }
     let (mut seen, mut run) = (seen.clone(), Run::default());
+    // An update waits for an election to fail before it replaces the pods of servers that are down.
+    let mut later =
+        (goal.verb == Operation::Update && seen.leader().is_none()).then_some(HOUR_SECS);
     loop {
-        run.look(&seen, 0);
+        run.look(&seen, run.elapsed);
         match next(&seen, &run) {
             Next::Do(step @ (Step::Seal | Step::Mark { .. })) => {
                 simulate::perform(&mut seen, &step);
@@ -175,7 +181,11 @@ fn begins(seen: &Observed, goal: &ChangeGoal, next: impl Fn(&Observed, &Run) -> 
             }
             Next::Done => return true,
             Next::Refuse(_) => return false,
-            Next::Wait(reason) => return !awaits_trouble(&seen, &reason),
+            Next::Wait(reason) if !awaits_trouble(&seen, &reason) => return true,
+            Next::Wait(_) => match later.take() {
+                Some(elapsed) => run.look(&seen, elapsed),
+                None => return false,
+            },
         }
     }
 }

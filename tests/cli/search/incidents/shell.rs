@@ -67,6 +67,8 @@ fn with_files(scene: &mut Scene, folder: &Path, words: &[&str]) -> Option<Vec<St
                 file
             }
             (_, "IMAGE") => "localhost/zookeeper:3.9.7".into(),
+            // The ensemble was created with the default flags.
+            (_, "FLAGS") => continue,
             (_, "CPU") => "2".into(),
             ("--storage", "SIZE") => "4Gi".into(),
             ("--memory", "SIZE") => "768Mi".into(),
