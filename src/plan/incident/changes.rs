@@ -90,6 +90,11 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
             .as_ref()
             .and_then(|it| revert_suggestion(&it.aim, seen)),
     };
+    // A new pod with the same settings would be cut off like the present one.
+    let is_cut_off = unknown_cause::has_cut_off_server(seen);
+    if is_cut_off && !seen.updating {
+        return None;
+    }
     // A command without a planner waits for all servers.
     let is_healthy = !seen.members.values().any(|it| it.is_in_trouble(seen));
     let helps = |command: &Text| match trial::outcome(seen, command) {
@@ -102,8 +107,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
             .change
             .as_ref()
             .is_some_and(|it| it.aim.verb == Operation::Undo);
-        let may_help =
-            !is_undo && !seen.is_going_back() && !unknown_cause::has_cut_off_server(seen);
+        let may_help = !is_undo && !seen.is_going_back() && !is_cut_off;
         let back = Text::from(back.filter(|_| may_help)?);
         let step = NextStep::new(found.what, "go back, because that change cannot continue");
         return helps(&back).then(|| step.command(back).unconfirmed());

@@ -413,26 +413,22 @@ async fn a_network_policy_that_blocks_the_election_comes_before_a_quorum_repair(
     assert!(world.api.object("networkpolicies", "zk").is_some());
 }
 
-/// Returns an ensemble whose restart was interrupted, and whose server 1 has looked for a quorum for
-/// so many seconds, with this log.
-async fn with_looking_server(seconds: u64, log: &'static str) -> World {
-    let world = World::with_zk().await;
-    let look = || {
-        let servers = &world.servers;
-        servers.set_behaviour(1, Behaviour::Electing(usize::MAX));
-    };
-    look();
+/// Returns an ensemble whose restart was interrupted after server 1. One server has looked for a
+/// quorum for so many seconds, and has this log.
+async fn with_looking_server(id: u8, seconds: u64, log: &'static str) -> World {
+    let (world, looking) = (World::with_zk().await, || Behaviour::Electing(usize::MAX));
+    world.servers.set_behaviour(1, looking());
     world.zk("restart zk --timeout 20s").await;
-    look();
+    world.servers.set_behaviour(1, Behaviour::Serves);
+    world.servers.set_behaviour(id, looking());
     let since = Timestamp::now() - Duration::from_secs(seconds);
-    change_pod(&world, 1, |pod| {
+    change_pod(&world, id, |pod| {
         let ready = &mut pod["status"]["conditions"][0];
         ready["status"] = "False".into();
         ready["lastTransitionTime"] = since.to_string().into();
     });
-    world
-        .api
-        .store(|it| it.logs = [("zk-server-1-0", log)].into());
+    let pod = &*format!("zk-server-{id}-0").leak();
+    world.api.store(|it| it.logs = [(pod, log)].into());
     world
 }
 
@@ -448,7 +444,7 @@ async fn a_change_that_would_only_wait_gives_way_to_the_evidence() {
         WARN - Cannot open channel to 3 at election address /10.96.0.3:3888\n\
         WARN - Cannot open secure channel to 2 at election address /10.96.0.2:3888\n\
         INFO - Notification: my state:LOOKING; n.sid:3, n.state:FOLLOWING, n.leader:2\n";
-    let text = shown(&with_looking_server(600, log).await).await;
+    let text = shown(&with_looking_server(1, 600, log).await).await;
     let next = "next: the cause is unknown, so no command is known to cure it; by its log, server 1 \
         cannot reach server 2; by its log, server 1 reaches server 3; ask the cluster's \
         administrator to check the network of node node-1\n";
@@ -458,20 +454,43 @@ async fn a_change_that_would_only_wait_gives_way_to_the_evidence() {
 
 #[tokio::test(start_paused = true)]
 async fn a_peer_that_answers_no_vote_is_not_reached() {
-    let text = advice(&with_looking_server(600, UNANSWERED_VOTES).await).await;
+    let text = advice(&with_looking_server(1, 600, UNANSWERED_VOTES).await).await;
     let evidence = "server 1 cannot reach servers 2 and 3; ask the cluster's administrator";
     assert!(text.contains(evidence), "{text}");
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_restart_is_no_cure_for_a_server_that_is_cut_off() {
+    let log = "WARN - Cannot open channel to 2 at election address /10.96.0.2:3888\n";
+    let text = advice(&with_looking_server(3, 600, log).await).await;
+    assert!(text.contains("network of node node-3"), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_scheduling_gate_is_no_lack_of_room() {
+    let world = World::with_zk().await;
+    world.servers.set_behaviour(1, Behaviour::Refuses);
+    change_pod(&world, 1, |pod| {
+        pod["spec"]["nodeName"] = Value::Null;
+        pod["status"] = json!({"phase": "Pending", "conditions": [{
+            "type": "PodScheduled", "status": "False", "reason": "SchedulingGated",
+            "message": "Scheduling is blocked due to non-empty scheduling gates",
+        }]});
+    });
+    let text = advice(&world).await;
+    assert!(text.contains("non-empty scheduling gates"), "{text}");
+    assert!(!text.contains("room"), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn no_change_is_finished_during_an_election() {
-    let text = advice(&with_looking_server(5, "").await).await;
+    let text = advice(&with_looking_server(1, 5, "").await).await;
     assert!(text.contains("next: wait for it"), "{text}");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_policy_is_blamed_as_soon_as_a_server_cannot_reach_its_peers() {
-    let world = with_looking_server(5, UNANSWERED_VOTES).await;
+    let world = with_looking_server(1, 5, UNANSWERED_VOTES).await;
     let spec = json!({"podSelector": {}, "policyTypes": ["Ingress", "Egress"]});
     let policy = json!({"metadata": {"name": "deny"}, "spec": spec});
     world

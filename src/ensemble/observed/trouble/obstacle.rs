@@ -11,7 +11,7 @@ use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::settings::definition::PodPart;
 
 /// The scheduler's filters, last first. The nodes that a later one rejects came closest to fitting.
-const SCHEDULER: [(&str, Option<PodPart>); 12] = [
+const SCHEDULER: [(&str, Option<PodPart>); 14] = [
     ("anti-affinity", Some(PodPart::AntiAffinity)),
     ("topology spread", Some(PodPart::TopologySpread)),
     ("enough free storage", Some(PodPart::ClaimSize)),
@@ -24,6 +24,8 @@ const SCHEDULER: [(&str, Option<PodPart>); 12] = [
     ("free ports", None),
     ("node affinity/selector", Some(PodPart::NodeSelector)),
     ("untolerated taint", Some(PodPart::Tolerations)),
+    ("were unschedulable", None),
+    ("no nodes available", None),
 ];
 
 /// A policy has its own words, so the most specific phrases come first.
@@ -235,8 +237,15 @@ impl Member {
         };
         match cause {
             Some(RootCause::NoRoom(node)) => {
-                let part = named_part(&SCHEDULER, self.scheduler_message(seen)?).flatten();
-                Some(Obstacle::of_nodes(part, node.as_deref()))
+                let message = self.scheduler_message(seen)?;
+                Some(match named_part(&SCHEDULER, message) {
+                    Some(part) => Obstacle::of_nodes(part, node.as_deref()),
+                    // A scheduling gate, for example, would hold the pod back on any node and any disk.
+                    None => Obstacle::new(
+                        None,
+                        format!("remove what keeps pod {} from a node ({message})", pod.name),
+                    ),
+                })
             }
             Some(_) => None,
             None if self.waits_for_volume(pod) => {
