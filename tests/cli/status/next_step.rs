@@ -413,23 +413,29 @@ async fn a_network_policy_that_blocks_the_election_comes_before_a_quorum_repair(
     assert!(world.api.object("networkpolicies", "zk").is_some());
 }
 
+const LOOKING: Behaviour = Behaviour::Electing(usize::MAX);
+
 /// Returns an ensemble whose restart was interrupted after server 1. One server has looked for a
 /// quorum for so many seconds, and has this log.
 async fn with_looking_server(id: u8, seconds: u64, log: &'static str) -> World {
-    let (world, looking) = (World::with_zk().await, || Behaviour::Electing(usize::MAX));
-    world.servers.set_behaviour(1, looking());
+    let world = World::with_zk().await;
+    world.servers.set_behaviour(1, LOOKING);
     world.zk("restart zk --timeout 20s").await;
     world.servers.set_behaviour(1, Behaviour::Serves);
-    world.servers.set_behaviour(id, looking());
+    look_for_quorum(&world, id, seconds, log);
+    world
+}
+
+fn look_for_quorum(world: &World, id: u8, seconds: u64, log: &'static str) {
+    world.servers.set_behaviour(id, LOOKING);
     let since = Timestamp::now() - Duration::from_secs(seconds);
-    change_pod(&world, id, |pod| {
+    change_pod(world, id, |pod| {
         let ready = &mut pod["status"]["conditions"][0];
         ready["status"] = "False".into();
         ready["lastTransitionTime"] = since.to_string().into();
     });
     let pod = &*format!("zk-server-{id}-0").leak();
     world.api.store(|it| it.logs = [(pod, log)].into());
-    world
 }
 
 /// The connections of a server stay open for minutes after its peers' packets have ceased to arrive.
@@ -457,6 +463,19 @@ async fn a_peer_that_answers_no_vote_is_not_reached() {
     let text = advice(&with_looking_server(1, 600, UNANSWERED_VOTES).await).await;
     let evidence = "server 1 cannot reach servers 2 and 3; ask the cluster's administrator";
     assert!(text.contains(evidence), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_observer_is_not_expected_to_answer_votes() {
+    let world = crate::scale::ensemble(3, 1).await;
+    look_for_quorum(
+        &world,
+        3,
+        600,
+        UNANSWERED_VOTES.replace("n.sid:1", "n.sid:3").leak(),
+    );
+    let text = advice(&world).await;
+    assert!(text.contains("cannot reach servers 1 and 2;"), "{text}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -13,6 +13,7 @@ use crate::cluster::observe::logs;
 use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Tail;
 use crate::ensemble::Member;
+use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::json_log;
@@ -37,10 +38,13 @@ const DEADLINE: Duration = Duration::from_secs(3);
 pub(crate) async fn add_exceptions(cluster: &Cluster, all: &mut [Observed]) {
     let mut reads = Vec::new();
     for seen in all {
-        let serving: Vec<ServerId> = seen.serving().map(|(it, _)| it.id).collect();
+        let voting = seen
+            .serving()
+            .filter(|(_, it)| matches!(it.mode, Mode::Leader | Mode::Follower));
+        let voters: Vec<ServerId> = voting.map(|(it, _)| it.id).collect();
         let members = seen.members.values_mut();
         for member in members.filter(|it| matches!(it.probe, Probe::NotServing)) {
-            let read = add_exception(cluster, &seen.namespace, member, serving.clone());
+            let read = add_exception(cluster, &seen.namespace, member, voters.clone());
             reads.push(Box::pin(read));
         }
     }
@@ -52,13 +56,13 @@ async fn add_exception(
     cluster: &Cluster,
     namespace: &str,
     member: &mut Member,
-    serving: Vec<ServerId>,
+    serving_voters: Vec<ServerId>,
 ) {
     if let Some(pod) = &mut member.pod
         && let Some(log) = recent_log(cluster, namespace, pod, ELECTIONS_SECS).await
     {
         pod.exception = exception::find_repeated(&log).map(str::to_owned);
-        pod.peer_contacts = exception::peer_contacts(&log, member.id, &serving);
+        pod.peer_contacts = exception::peer_contacts(&log, member.id, &serving_voters);
     }
 }
 

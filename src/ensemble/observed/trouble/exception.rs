@@ -78,12 +78,12 @@ fn since_joining(log: &str) -> impl Iterator<Item = &str> {
 
 /// Returns whether the server's last contact with each peer was a vote, and not a failed connection.
 ///
-/// A connection stays open for minutes after its packets have ceased to arrive. But a peer that
+/// A connection stays open for minutes after its packets have ceased to arrive. But a voter that
 /// serves answers every vote, so it is not reached either if it is silent between two of them.
 pub(crate) fn peer_contacts(
     log: &str,
     server: ServerId,
-    serving: &[ServerId],
+    serving_voters: &[ServerId],
 ) -> BTreeMap<ServerId, bool> {
     let contact = |line: &str| {
         let (id, is_reached) = match line.split_once(log_lines::UNREACHED_PEER.text) {
@@ -98,7 +98,7 @@ pub(crate) fn peer_contacts(
         if id != server {
             contacts.entry(id).or_insert(is_reached);
         } else if own_votes == 2 {
-            for id in serving {
+            for id in serving_voters {
                 contacts.entry(*id).or_insert(false);
             }
         }
