@@ -76,11 +76,10 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
         seen,
         &["unfinished-scale", "change-left", "unfinished-update"],
     )?;
-    let is_replacing = seen
-        .change
-        .as_ref()
-        .is_some_and(|it| it.aim.verb == Operation::Replace);
-    if !is_replacing && let Some(step) = disks::last_resort(seen) {
+    let verb = seen.change.as_ref().map(|it| it.aim.verb);
+    if verb != Some(Operation::Replace)
+        && let Some(step) = disks::last_resort(seen)
+    {
         return Some(step);
     }
     let back = match found.id {
@@ -92,7 +91,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
     };
     // A new pod with the same settings would be cut off like the present one.
     let is_cut_off = unknown_cause::has_cut_off_server(seen);
-    if is_cut_off && !seen.updating {
+    if is_cut_off && verb == Some(Operation::Restart) && !seen.updating {
         return None;
     }
     // A command without a planner waits for all servers.
@@ -103,11 +102,7 @@ pub(super) fn unfinished(seen: &Observed) -> Option<NextStep> {
     };
     let Some(finish) = found.fix.filter(helps) else {
         // A second `--undo` would revert the first, and no setting mends a network.
-        let is_undo = seen
-            .change
-            .as_ref()
-            .is_some_and(|it| it.aim.verb == Operation::Undo);
-        let may_help = !is_undo && !seen.is_going_back() && !is_cut_off;
+        let may_help = verb != Some(Operation::Undo) && !seen.is_going_back() && !is_cut_off;
         let back = Text::from(back.filter(|_| may_help)?);
         let step = NextStep::new(found.what, "go back, because that change cannot continue");
         return helps(&back).then(|| step.command(back).unconfirmed());

@@ -104,14 +104,11 @@ pub(super) fn objects(seen: &Observed) -> Option<NextStep> {
 pub(super) fn pod(seen: &Observed) -> Option<NextStep> {
     seen.members.values().find_map(|member| {
         let pod = member.deletable_pod(seen)?;
-        let cause = member.root_cause(seen);
-        let fails_alike = |it: &Member| {
-            it.pod.is_some() && !it.has_outdated_pod() && it.root_cause(seen) == cause
-        };
-        // The present template is no cure for a fault that its own pods have too.
-        let is_outdated = member.has_outdated_pod()
-            && !seen.updating
-            && (cause.is_none() || !seen.members.values().any(fails_alike));
+        let lacks_memory = |it: &Member| it.root_cause(seen) == Some(RootCause::OutOfMemory);
+        // The present template is no cure if its own pods run out of memory too.
+        let mut current = seen.members.values().filter(|it| !it.has_outdated_pod());
+        let fails_alike = lacks_memory(member) && current.any(lacks_memory);
+        let is_outdated = member.has_outdated_pod() && !seen.updating && !fails_alike;
         // Admission may rewrite an image too, but it manages no field.
         let is_edited =
             pod.is_edited && member.workload.as_ref()?.image.as_ref() != Some(&pod.image);

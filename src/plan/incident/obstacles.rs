@@ -71,7 +71,10 @@ pub(super) fn injected_container(seen: &Observed) -> Option<NextStep> {
             other.name
         );
         let delete = command!("kubectl delete pod {}", pod.name);
-        let is_injected = own.iter().flatten().all(|it| it.name != other.name);
+        // Only the present settings say which containers the pod's template has.
+        let is_injected = !seen.lacks_update(member)
+            && !seen.has_template_drift(member.id)
+            && own.iter().flatten().all(|it| it.name != other.name);
         is_injected.then(|| servers::step(seen, member, request).command(delete))
     })
 }
