@@ -99,7 +99,7 @@ async fn with_default_policy(
     let cluster = context.cluster;
     match minimal_pod_observation::intent(cluster, &ensemble.name).await {
         Err(fault) if !fault.is_forbidden() => return Err(fault.into()),
-        // `restore` does not need the right to read the intent.
+        // A denial may pass, and must not leave a new ensemble without a policy.
         Ok((Intent::Absent, _)) | Err(_) => {}
         // The caller takes the existing ensemble's policy.
         Ok(_) => return Ok(ensemble),
