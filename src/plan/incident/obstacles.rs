@@ -57,7 +57,6 @@ pub(super) fn pending_pod(seen: &Observed) -> Option<NextStep> {
 
 /// A pod keeps a container that admission has added, even after the injection is corrected.
 pub(super) fn injected_container(seen: &Observed) -> Option<NextStep> {
-    let own = next_pod(seen, seen.ensemble()?).init_containers;
     let mut stuck = seen.members.values().filter(|it| it.is_stuck(seen));
     stuck.find_map(|member| {
         let pod = member.deletable_pod(seen)?;
@@ -71,10 +70,13 @@ pub(super) fn injected_container(seen: &Observed) -> Option<NextStep> {
             other.name
         );
         let delete = command!("kubectl delete pod {}", pod.name);
-        // Only the present settings say which containers the pod's template has.
-        let is_injected = !seen.lacks_update(member)
-            && !seen.has_template_drift(member.id)
-            && own.iter().flatten().all(|it| it.name != other.name);
+        let lacks_it = |ensemble: &Ensemble| {
+            let own = next_pod(seen, ensemble).init_containers;
+            own.iter().flatten().all(|it| it.name != other.name)
+        };
+        let is_injected = !seen.has_template_drift(member.id)
+            && lacks_it(seen.ensemble()?)
+            && (!seen.lacks_update(member) || seen.intent_before_update().is_some_and(lacks_it));
         is_injected.then(|| servers::step(seen, member, request).command(delete))
     })
 }

@@ -519,11 +519,9 @@ async fn a_policy_is_blamed_as_soon_as_a_server_cannot_reach_its_peers() {
     assert!(text.starts_with("cause: no NetworkPolicy lets"), "{text}");
 }
 
-#[tokio::test(start_paused = true)]
-async fn a_pod_keeps_an_injected_container_until_it_is_deleted() {
-    let world = World::with_zk().await;
-    world.servers.set_behaviour(1, Behaviour::Refuses);
-    change_pod(&world, 1, |pod| {
+fn inject_failing_container(world: &World, id: u8) {
+    world.servers.set_behaviour(id, Behaviour::Refuses);
+    change_pod(world, id, |pod| {
         pod["spec"]["initContainers"] = json!([{"name": "agent", "image": "localhost/agent"}]);
         let status = &mut pod["status"];
         status["phase"] = "Pending".into();
@@ -535,8 +533,22 @@ async fn a_pod_keeps_an_injected_container_until_it_is_deleted() {
         server["state"] = json!({"waiting": {"reason": "PodInitializing"}});
         (server["ready"], server["started"]) = (false.into(), false.into());
     });
-    let text = advice(&world).await;
-    let cure = "correct container agent, which admission has added to the pod; then delete the pod, \
-        which keeps its disk\n  kubectl delete pod zk-server-1-0";
-    assert!(text.contains(cure), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_pod_keeps_an_injected_container_until_it_is_deleted() {
+    for is_updating in [false, true] {
+        let world = World::with_zk().await;
+        if is_updating {
+            world.servers.set_behaviour(1, LOOKING);
+            world.zk("update zk --memory 2Gi --timeout 20s").await;
+            world.servers.set_behaviour(1, Behaviour::Serves);
+            assert!(shown(&world).await.contains("have not been updated yet"));
+        }
+        inject_failing_container(&world, 3);
+        let text = advice(&world).await;
+        let cure = "correct container agent, which admission has added to the pod; then delete the \
+            pod, which keeps its disk\n  kubectl delete pod zk-server-3-0";
+        assert!(text.contains(cure), "{text}");
+    }
 }
