@@ -262,7 +262,7 @@ async fn it_does_not_come_back() {
     waiting: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     error: cannot replace server 2 of ensemble zk: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     hint: cause: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
-    hint: next: change --image, which is docker.io/library/zookeeper:3.9.7, with a value of your choice for IMAGE: kubectl zk update zk --image IMAGE -n default
+    hint: next: change --image, which is docker.io/library/zookeeper:3.9.7, with a value of your choice for IMAGE; that restarts every server: kubectl zk update zk --image IMAGE -n default
     hint: otherwise: ask the cluster's administrator to make image docker.io/library/zookeeper:3.9.7 available to the nodes; the server then starts by itself
     hint: for the step after that: kubectl zk status zk -n default
     ");
