@@ -83,8 +83,8 @@ async fn run_again_it_makes_the_same_objects_and_keeps_the_identity() {
         let cut = world.zk("create zk --timeout 10s").await;
         // While it is only observing, it waits for the API server until the deadline.
         let patient = making <= k && cut.exit == Exit::Deadline;
-        // The last three requests only complete the printed status.
-        let expected = if k + 3 < requests {
+        // The last five requests, from the list of NetworkPolicies on, only complete the printed status.
+        let expected = if k + 5 < requests {
             Exit::Failure
         } else {
             Exit::Success
