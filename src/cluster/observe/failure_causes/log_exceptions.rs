@@ -13,7 +13,6 @@ use crate::cluster::observe::logs;
 use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Tail;
 use crate::ensemble::Member;
-use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::json_log;
@@ -38,9 +37,7 @@ const DEADLINE: Duration = Duration::from_secs(3);
 pub(crate) async fn add_exceptions(cluster: &Cluster, all: &mut [Observed]) {
     let mut reads = Vec::new();
     for seen in all {
-        let voting = seen
-            .serving()
-            .filter(|(_, it)| matches!(it.mode, Mode::Leader | Mode::Follower));
+        let voting = seen.serving().filter(|(_, it)| it.votes());
         let voters: Vec<ServerId> = voting.map(|(it, _)| it.id).collect();
         let members = seen.members.values_mut();
         for member in members.filter(|it| matches!(it.probe, Probe::NotServing)) {
