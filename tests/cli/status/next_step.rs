@@ -15,6 +15,7 @@ use crate::fake::controllers::status;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::fake::members::Members;
 use crate::status::unhealthy::shown;
 
 /// Returns the lines between the verdict and the table.
@@ -481,7 +482,11 @@ async fn an_observer_is_not_expected_to_answer_votes() {
 #[tokio::test(start_paused = true)]
 async fn a_restart_is_no_cure_for_a_server_that_is_cut_off() {
     let log = "WARN - Cannot open channel to 2 at election address /10.96.0.2:3888\n";
-    let text = advice(&with_looking_server(3, 600, log).await).await;
+    let world = with_looking_server(3, 600, log).await;
+    // The leader does not count server 3, so the restart would replace its pod at once.
+    world.servers.set_members(Members::new(3, 0, 2));
+    world.servers.set_behaviour(3, LOOKING);
+    let text = advice(&world).await;
     assert!(text.contains("network of node node-3"), "{text}");
 }
 
