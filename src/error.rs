@@ -9,6 +9,7 @@
 //! | 124 | `Deadline` | `--timeout` expired. coreutils' `timeout` uses the same code. |
 //! | 130 | `Interrupted` | Ctrl-C |
 //! | 143 | `Terminated` | SIGTERM |
+//! | any | `OfCommand` | `port-forward` ran a command, which ended with this code. |
 
 use std::process::ExitCode;
 
@@ -30,19 +31,37 @@ use crate::ui::UiError;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exit {
     /// The command succeeded.
-    Success = 0,
+    Success,
     /// The command failed or was refused.
-    Failure = 1,
+    Failure,
     /// The command line is invalid.
-    Usage = 2,
+    Usage,
     /// The ensemble was observed and is unhealthy.
-    Unhealthy = 3,
+    Unhealthy,
     /// The deadline passed.
-    Deadline = 124,
+    Deadline,
     /// Ctrl-C.
-    Interrupted = 130,
+    Interrupted,
     /// SIGTERM.
-    Terminated = 143,
+    Terminated,
+    /// The exit code of a command that the plugin ran for the user.
+    OfCommand(u8),
+}
+
+impl Exit {
+    /// Returns the number that the shell sees.
+    pub fn code(self) -> u8 {
+        match self {
+            Self::Success => 0,
+            Self::Failure => 1,
+            Self::Usage => 2,
+            Self::Unhealthy => 3,
+            Self::Deadline => 124,
+            Self::Interrupted => 130,
+            Self::Terminated => 143,
+            Self::OfCommand(code) => code,
+        }
+    }
 }
 
 /// The category of a failure, which determines the exit code.
@@ -229,7 +248,7 @@ impl From<Kind> for Exit {
 
 impl From<Exit> for ExitCode {
     fn from(exit: Exit) -> Self {
-        Self::from(exit as u8)
+        Self::from(exit.code())
     }
 }
 
@@ -340,7 +359,7 @@ mod tests {
             (Kind::Terminated, 143),
         ] {
             let exit = Error::new(kind, "no").exit();
-            assert_eq!(exit as u8, code, "{kind:?}");
+            assert_eq!(exit.code(), code, "{kind:?}");
             assert_eq!(ExitCode::from(exit), ExitCode::from(code), "{kind:?}");
         }
     }

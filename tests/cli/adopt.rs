@@ -201,7 +201,7 @@ async fn other_changes_are_refused_and_name_the_command() {
             let names_it = outcome
                 .stderr
                 .contains("kubectl zk adopt old --name zk -n default");
-            if outcome.exit as u8 != 1 || !names_it || !changes.is_empty() {
+            if outcome.exit.code() != 1 || !names_it || !changes.is_empty() {
                 wrong.push(format!("$ {line}\n{}{changes}", outcome.stderr));
             }
         }

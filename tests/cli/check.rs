@@ -242,7 +242,7 @@ async fn reports_findings_and_unknown_results() {
 
     53 ok, 1 warning, 2 info, 44 unknown, 6 skipped
     ");
-    let code = world.zk("check zk --fail-on warning").await.exit as u8;
+    let code = world.zk("check zk --fail-on warning").await.exit.code();
     assert_eq!(code, 3);
 }
 

@@ -206,7 +206,7 @@ async fn seals_with_the_first_quorum() {
         .servers
         .set_behaviour(3, Behaviour::Electing(usize::MAX));
     let outcome = world.zk("create zk --timeout 10s").await;
-    assert_eq!(outcome.exit as u8, 124);
+    assert_eq!(outcome.exit.code(), 124);
     assert!(world.api.object("configmaps", "zk-founded").is_some());
     let disk = world
         .api
@@ -280,7 +280,7 @@ async fn nonsense_is_refused_first() {
         "create",
     ] {
         let outcome = world.zk(arguments).await;
-        assert_eq!(outcome.exit as u8, 2, "{arguments}: {outcome}");
+        assert_eq!(outcome.exit.code(), 2, "{arguments}: {outcome}");
     }
     assert_eq!(world.api.count(), 0);
     insta::assert_snapshot!(world.zk("create zk --config clientPort=1 --config ticktime=5").await, @r"

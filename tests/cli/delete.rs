@@ -212,7 +212,7 @@ async fn pods_that_do_not_go() {
     world.api.store(|store| store.controllers.pods_stay = true);
     let began = tokio::time::Instant::now();
     let outcome = world.zk("delete zk --yes -q --timeout 6s").await;
-    assert_eq!((outcome.exit as u8, began.elapsed().as_secs()), (124, 6));
+    assert_eq!((outcome.exit.code(), began.elapsed().as_secs()), (124, 6));
     insta::assert_snapshot!(outcome.stderr, @r"
     error: still there: pod/zk-server-1-0, pod/zk-server-2-0, pod/zk-server-3-0: timed out after 6s
     hint: kubectl describe pod/zk-server-1-0 -n default
@@ -310,11 +310,11 @@ async fn cut_off_anywhere_and_run_again() {
         let world = World::with_zk().await;
         world.api.fault(Trigger::After(k), ApiFault::Drop);
         let cut = world.zk("delete zk --yes --timeout 9s").await;
-        assert!(cut.exit as u8 != 0 || needed <= k, "{k}: {cut}");
+        assert!(cut.exit.code() != 0 || needed <= k, "{k}: {cut}");
         world.api.reset();
         let outcome = world.zk("delete zk --yes").await;
         assert!(
-            outcome.exit as u8 == 0 || outcome.stderr.contains("already deleted"),
+            outcome.exit.code() == 0 || outcome.stderr.contains("already deleted"),
             "{outcome}"
         );
         assert_eq!(world.api.names(), left, "cut off after {k}");

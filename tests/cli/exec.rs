@@ -131,7 +131,7 @@ async fn parsed_answers() {
 async fn words_that_reset_want_to_know_of_which_servers_and_a_yes() {
     let world = World::with_zk().await;
     let outcome = world.zk("exec zk srst").await;
-    assert_eq!(outcome.exit as u8, 2);
+    assert_eq!(outcome.exit.code(), 2);
     insta::assert_snapshot!(outcome.stderr, @r"
     error: srst resets statistics: choose the servers
     hint: --id N, or --all
@@ -157,7 +157,7 @@ async fn words_that_reset_want_to_know_of_which_servers_and_a_yes() {
 async fn invalid_arguments_are_refused() {
     let world = World::with_zk().await;
     let outcome = world.zk("exec zk mntt").await;
-    assert_eq!(outcome.exit as u8, 2);
+    assert_eq!(outcome.exit.code(), 2);
     insta::assert_snapshot!(outcome.stderr, @r#"error: unknown four-letter word "mntt" (did you mean mntr?); the words are ruok, srvr, stat, mntr, conf, cons, envi, isro, dirs, dump, hash, wchs, wchc, wchp, srst, crst"#);
     insta::assert_snapshot!(world.zk("exec zk ruok --id 7").await.failed().stderr, @r"
     error: ensemble zk has no server 7 with a pod
@@ -171,8 +171,8 @@ async fn invalid_arguments_are_refused() {
     error: ensemble "zoo" not found in namespace "default"
     hint: existing ensembles: zk
     "#);
-    assert_eq!(world.zk("exec zk").await.exit as u8, 2);
-    assert_eq!(world.zk("exec zk stmk").await.exit as u8, 2);
+    assert_eq!(world.zk("exec zk").await.exit.code(), 2);
+    assert_eq!(world.zk("exec zk stmk").await.exit.code(), 2);
 }
 
 #[tokio::test(start_paused = true)]

@@ -249,7 +249,7 @@ impl fmt::Display for Outcome {
         writeln!(
             f,
             "exit {}\n--- stdout\n{stdout}--- stderr\n{stderr}",
-            *exit as u8
+            *exit.code()
         )
     }
 }

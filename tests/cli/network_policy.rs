@@ -190,7 +190,11 @@ async fn allow_from() {
     {"ipBlock":{"cidr":"fd00::/8"}}
     "#);
     assert_eq!(
-        world.zk("update zk --network-policy=false").await.exit as u8,
+        world
+            .zk("update zk --network-policy=false")
+            .await
+            .exit
+            .code(),
         2
     );
     world
@@ -216,7 +220,7 @@ async fn invalid_flags_change_nothing() {
         "ns --dry-run=client",
     ] {
         let refused = world.zk(&format!("create zk --allow-from={source}")).await;
-        assert_eq!(refused.exit as u8, 2, "{source}: {refused}");
+        assert_eq!(refused.exit.code(), 2, "{source}: {refused}");
     }
     assert_eq!(world.api.changes(), "");
     let printed = world
@@ -304,7 +308,7 @@ async fn a_cidr_needs_a_prefix_and_no_host_bits() {
                 "create zk --allow-from {source} --network-policy --dry-run=client"
             ))
             .await;
-        assert_eq!(outcome.exit as u8, code, "{outcome}");
+        assert_eq!(outcome.exit.code(), code, "{outcome}");
         assert!(outcome.to_string().contains(text), "{outcome}");
     }
 }
@@ -465,7 +469,7 @@ async fn unread_policies_raise_no_alarm() {
         .zk("create zk --network-policy=isolated")
         .await
         .succeeded();
-    assert_ne!(world.zk("status zk --exit-code").await.exit as u8, 0);
+    assert_ne!(world.zk("status zk --exit-code").await.exit.code(), 0);
     world.api.store(|store| store.groups = vec!["cilium.io"]);
     assert_eq!(blocked(&world).await.unwrap()["severity"], "info");
     world.zk("status zk --exit-code").await.succeeded();

@@ -65,7 +65,7 @@ async fn every_obstacle_is_reported() {
     let line =
         "check zk --pre --exit-code --replicas 4 --storage-class fast --anti-affinity required";
     let said = world.zk(line).await;
-    assert_eq!(said.exit as u8, 3);
+    assert_eq!(said.exit.code(), 3);
     insta::assert_snapshot!(problems(&said.stdout), @r"
     this would stop `kubectl zk create zk` in namespace default
 
@@ -140,7 +140,7 @@ async fn an_admission_refusal_is_critical() {
     };
     world.api.fault(Trigger::Always("create pods"), full());
     let said = world.zk("check zk --pre --exit-code").await;
-    assert_eq!(said.exit as u8, 3, "{said}");
+    assert_eq!(said.exit.code(), 3, "{said}");
     assert!(
         said.stdout
             .contains("  critical  Error from server (Forbidden): pods"),
@@ -220,7 +220,10 @@ async fn a_quota_with_room_for_two_servers() {
             .store(|store| store.put("resourcequotas", "default", quota));
         let why = format!("ResourceQuota q has room for 2 of 3: {key} is limited to {hard}");
         let said = world.zk("check zk --pre --exit-code").await;
-        assert!(said.exit as u8 == 3 && said.stdout.contains(&why), "{said}");
+        assert!(
+            said.exit.code() == 3 && said.stdout.contains(&why),
+            "{said}"
+        );
         let said = world.zk("create zk --dry-run=server").await;
         assert!(said.failed().stderr.contains(&why), "{said}");
         world
@@ -285,7 +288,7 @@ async fn a_dry_run_says_no_without_a_node_or_a_volume() {
         let said = world
             .zk(&format!("create zk --dry-run=server {flags}"))
             .await;
-        assert!(said.exit as u8 == 1 && said.stderr.contains(why), "{said}");
+        assert!(said.exit.code() == 1 && said.stderr.contains(why), "{said}");
     }
     let volume = json!({"metadata": {"name": "a"}, "spec": {"storageClassName": "fast"}, "status": {"phase": "Available"}});
     world

@@ -121,9 +121,13 @@ pub(crate) fn restarts(world: &World) -> usize {
 pub(crate) async fn refusal(world: &World, line: &str) -> String {
     world.api.reset();
     let outcome = world.zk(line).await;
-    assert_ne!(outcome.exit as u8, 0, "{line}: {outcome}");
+    assert_ne!(outcome.exit.code(), 0, "{line}: {outcome}");
     assert_eq!(world.api.applied_changes(), "", "{line}");
-    format!("$ {line} (exit {})\n{}", outcome.exit as u8, outcome.stderr)
+    format!(
+        "$ {line} (exit {})\n{}",
+        outcome.exit.code(),
+        outcome.stderr
+    )
 }
 
 /// Asserts that a command prints a text, wherever its lines break.

@@ -208,8 +208,8 @@ async fn the_exit_code_tells_health_when_it_is_asked_to() {
         .servers
         .set_behaviour(3, crate::fake::ensemble::Behaviour::Refuses);
     world.zk("status zk").await.succeeded();
-    assert_eq!(world.zk("status zk --exit-code").await.exit as u8, 3);
-    assert_eq!(world.zk("status --exit-code").await.exit as u8, 3);
+    assert_eq!(world.zk("status zk --exit-code").await.exit.code(), 3);
+    assert_eq!(world.zk("status --exit-code").await.exit.code(), 3);
 }
 
 #[tokio::test(start_paused = true)]

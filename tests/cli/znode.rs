@@ -146,7 +146,9 @@ impl Fixture {
             let _ = write!(
                 text,
                 "$ {line} (exit {})\n{}{}",
-                ran.exit as u8, ran.stdout, ran.stderr
+                ran.exit.code(),
+                ran.stdout,
+                ran.stderr
             );
         }
         text

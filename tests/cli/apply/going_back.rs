@@ -236,7 +236,7 @@ async fn a_server_that_loads_its_data_is_not_reverted() {
     };
     let release = || apply(&world, "memory: 2Gi", "--release 2 --timeout 60s");
     let late = meanwhile(release(), || 3 < pod_starts(&world), load).await;
-    assert_eq!((late.exit as u8, pod_starts(&world)), (124, 4), "{late}");
+    assert_eq!((late.exit.code(), pod_starts(&world)), (124, 4), "{late}");
     new_pods_end_as(&world, PodOutcome::Runs);
     world.api.store(|it| it.start_pod(&pod_key(2)));
     release().await.succeeded();

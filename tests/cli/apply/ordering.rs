@@ -164,7 +164,7 @@ async fn continues_after_kills(exists: bool, spec: &str, flags: &str) {
         kill(&world, Trigger::After(*count), apply(&world, spec, flags)).await;
         expire_lease(&world);
         let resumed = apply(&world, spec, flags).await;
-        assert_eq!(resumed.exit as u8, 0, "{case}: {resumed}");
+        assert_eq!(resumed.exit.code(), 0, "{case}: {resumed}");
         assert_eq!(pod_starts(&world), pod_starts(&whole), "{case}");
         let objects = |it: &World| {
             let mut names = it.api.names();

@@ -48,7 +48,7 @@ async fn assert_settled(world: &World, spec: &str) {
 async fn refused(world: &World, spec: &str, reason: &str) -> String {
     world.api.reset();
     let outcome = apply(world, spec, "--yes").await;
-    assert_ne!(outcome.exit as u8, 0, "{outcome}");
+    assert_ne!(outcome.exit.code(), 0, "{outcome}");
     assert!(outcome.stderr.contains(reason), "{outcome}");
     assert_eq!(world.api.applied_changes(), "");
     outcome.stderr

@@ -112,7 +112,7 @@ async fn an_inexact_backup_overwrites_only_an_inexact_one() {
         let is_kept =
             said.stderr.contains("is not replaced") && std::fs::read(&file).unwrap() == before;
         assert_eq!(
-            (is_kept, said.exit as u8),
+            (is_kept, said.exit.code()),
             (stays, u8::from(stays)),
             "{said}"
         );

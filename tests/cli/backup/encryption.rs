@@ -459,7 +459,7 @@ async fn a_file_without_an_index_is_not_replaced_if_the_identity_is_newer() {
             });
         });
         let made = world.zk(&line).await;
-        assert_eq!(made.exit as u8, code, "{made}");
+        assert_eq!(made.exit.code(), code, "{made}");
     }
 }
 

@@ -10,7 +10,7 @@ async fn each_outcome_keeps_its_code() {
     let world = World::with_zk().await;
     let exits_with = async |code: u8, line: &str| {
         let outcome = world.zk(line).await;
-        assert_eq!(outcome.exit as u8, code, "{line}: {outcome}");
+        assert_eq!(outcome.exit.code(), code, "{line}: {outcome}");
     };
     exits_with(0, "help status").await;
     exits_with(0, "status zk --exit-code").await;

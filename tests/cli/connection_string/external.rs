@@ -95,7 +95,7 @@ async fn a_load_balancer_that_is_not_there_yet() {
     let outcome = world
         .zk("connection-string zk --external --wait --timeout 30s")
         .await;
-    assert_eq!(outcome.exit as u8, 124);
+    assert_eq!(outcome.exit.code(), 124);
     insta::assert_snapshot!(outcome, @r"
     exit 124
     --- stdout

@@ -45,7 +45,7 @@ async fn transcript(world: &World, lines: &[&str]) -> String {
     for flags in lines {
         let outcome = world.zk(&format!("connection-string zk {flags}")).await;
         assert_eq!(
-            outcome.exit as u8 != 0,
+            outcome.exit.code() != 0,
             outcome.stdout.is_empty(),
             "{outcome}"
         );

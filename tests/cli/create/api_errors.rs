@@ -263,7 +263,10 @@ async fn no_fault_anywhere_is_a_false_success() {
         let retried = matches!(how, ApiFault::Status(409, _))
             && asked.starts_with("patch ")
             && log.lines().skip(k).any(|it| it == asked);
-        assert!(made || outcome.exit as u8 == 1, "{how:?} at {k}: {outcome}");
+        assert!(
+            made || outcome.exit.code() == 1,
+            "{how:?} at {k}: {outcome}"
+        );
         assert!(
             making < k || !made || harmless || retried,
             "{how:?} at {k}: {outcome}"

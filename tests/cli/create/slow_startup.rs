@@ -94,7 +94,7 @@ async fn every_change_waits_for_a_node_and_for_a_registry() {
 /// Returns the error that `create` prints when it times out.
 async fn waited_for(world: &World) -> String {
     let outcome = world.zk("create zk --timeout 60s").await;
-    assert_eq!(outcome.exit as u8, 124, "{outcome}");
+    assert_eq!(outcome.exit.code(), 124, "{outcome}");
     let error = outcome.stderr.lines().find(|it| it.starts_with("error: "));
     error.unwrap().to_owned()
 }
@@ -203,7 +203,7 @@ async fn a_missing_secret_is_named_also_before_the_pod_has_a_node() {
     world
         .api
         .store(|store| store.put("secrets", "default", secret));
-    assert_eq!(world.zk(&line).await.exit as u8, 124);
+    assert_eq!(world.zk(&line).await.exit.code(), 124);
 }
 
 /// An unreadable ConfigMap counts as missing only if the kubelet reports it so.
@@ -215,7 +215,7 @@ async fn a_config_map_that_may_not_be_read() {
         .api
         .fault(Trigger::Always("get configmaps/rules"), ApiFault::Forbidden);
     let (_file, line) = with_volume(&json!({"name": "rules", "configMap": {"name": "rules"}}));
-    assert_eq!(world.zk(&line).await.exit as u8, 124);
+    assert_eq!(world.zk(&line).await.exit.code(), 124);
     let message = "MountVolume.SetUp failed for volume \"rules\" : configmap \"rules\" not found";
     event(&world, ("Pod", "zk-server-2-0"), 1, "FailedMount", message);
     let outcome = world.zk(&line).await;

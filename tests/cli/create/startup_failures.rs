@@ -178,7 +178,7 @@ async fn the_deadline_with_a_server_that_hangs() {
     let world = World::default();
     world.servers.set_behaviour(2, Behaviour::Hangs);
     let outcome = world.zk("create zk --timeout 9s").await;
-    assert_eq!(outcome.exit as u8, 124);
+    assert_eq!(outcome.exit.code(), 124);
     insta::assert_snapshot!(outcome.stderr, @"
     ensemble/zk: 16 objects created
     error: ensemble zk has no verified quorum yet: no server leads; server 2: no answer within 2s (timed out after 9s)

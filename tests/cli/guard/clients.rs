@@ -151,7 +151,7 @@ async fn a_forced_or_continued_scale_only_warns_of_the_connections() {
     for (flags, exit) in [("--yes", 1), ("--force --dry-run", 0)] {
         let outcome = crate::apply::apply(&world, "replicas: 1", flags).await;
         assert!(outcome.stderr.contains("has 75 connections"), "{outcome}");
-        assert_eq!(outcome.exit as u8, exit, "{outcome}");
+        assert_eq!(outcome.exit.code(), exit, "{outcome}");
     }
     crowd(&world, &[]);
     world

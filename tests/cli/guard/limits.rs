@@ -59,7 +59,7 @@ async fn a_lower_heap_is_refused_exactly_where_check_warns() {
             "{check}"
         );
         let update = large.zk("update zk --memory 512Mi --yes --dry-run").await;
-        assert_eq!(update.exit as u8, u8::from(is_dangerous), "{update}");
+        assert_eq!(update.exit.code(), u8::from(is_dangerous), "{update}");
     }
     // The finding blocks neither a partial cure nor an unrelated change.
     for flags in ["--memory 600Mi", "--undo", "--cpu 1"] {
@@ -97,7 +97,7 @@ async fn a_flag_that_may_hide_a_setting_goes_only_if_the_data_allows_it() {
             .change("zk-server-1-0", |it| it.sends = SnapshotSupport::Nothing);
         let unverified = world.zk(&format!("{line} --dry-run")).await;
         assert!(unverified.stderr.contains("unknown"), "{unverified}");
-        assert_eq!(unverified.exit as u8, u8::from(flag.contains("File")));
+        assert_eq!(unverified.exit.code(), u8::from(flag.contains("File")));
     }
     let plain = created("--jvm-flags=-XX:+UseG1GC").await.zk(line).await;
     assert!(!plain.succeeded().stderr.contains("checking"), "{plain}");

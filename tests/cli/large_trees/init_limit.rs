@@ -154,7 +154,7 @@ async fn going_back_from_a_failed_update_takes_its_limit_back() {
             store.store(|it| it.controllers.set_outcome("zk-server-2", fate));
         };
         decide(PodOutcome::Unschedulable("Insufficient memory"));
-        assert_ne!(change(wrong).await.exit as u8, 0);
+        assert_ne!(change(wrong).await.exit.code(), 0);
         decide(PodOutcome::Runs);
         let diff = world.zk("diff zk --memory 2Gi").await;
         assert!(!diff.stdout.contains("-> 19"), "{diff}");

@@ -15,7 +15,7 @@ async fn create_of_its_name_is_refused() {
     hint: kubectl zk status old -n default
     hint: choose another namespace: in this one, its Services may also select the pods of any other ensemble
     ");
-    assert_eq!(world.zk("create old --dry-run=server").await.exit as u8, 1);
+    assert_eq!(world.zk("create old --dry-run=server").await.exit.code(), 1);
     assert_eq!(world.api.applied_changes(), "");
 }
 

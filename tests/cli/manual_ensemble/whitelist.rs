@@ -41,7 +41,7 @@ async fn servers_that_answer_srvr_alone() {
         (&status["verdict"], &status["inSync"]),
         (&json!("unknown"), &Value::Null)
     );
-    assert_eq!(world.zk("status old --exit-code").await.exit as u8, 3);
+    assert_eq!(world.zk("status old --exit-code").await.exit.code(), 3);
     insta::assert_snapshot!(world.zk("exec old ruok --id 1").await.failed().stderr, @r"
     error: server 1 does not answer ruok: the word is not in its 4lw.commands.whitelist, and its AdminServer does not provide it either: the connection to the AdminServer broke (connection refused)
     hint: add the word to 4lw.commands.whitelist in zoo.cfg

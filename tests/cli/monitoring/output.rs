@@ -148,7 +148,7 @@ async fn bad_input_prints_nothing_to_apply() {
     ] {
         let outcome = world.zk(&format!("monitoring {arguments}")).await;
         assert!(
-            outcome.exit as u8 == exit
+            outcome.exit.code() == exit
                 && outcome.stdout.is_empty()
                 && outcome.stderr.contains(message),
             "{arguments}: {outcome}"

@@ -213,7 +213,7 @@ fn is_told(verb: &VerbSpec, need: &Need, with: &Outcome, outcome: &Outcome) -> b
                     && said.contains(&role.replace(name, "backup"));
             }
             let again = said.contains("then run the same command again");
-            outcome.exit as u8 == 1
+            outcome.exit.code() == 1
                 && said.contains(&named(need))
                 && said.contains(&role)
                 && again == verb.changes()

@@ -153,7 +153,7 @@ async fn an_interrupted_recovery_continues() {
     for at in sample(3, changes(&whole).into_iter().take(16)) {
         let world = prepared();
         world.api.fault(Trigger::After(at), ApiFault::Drop);
-        assert_ne!(world.zk(&line).await.exit as u8, 0);
+        assert_ne!(world.zk(&line).await.exit.code(), 0);
         world.api.reset();
         run(&world, &line).await;
         assert_same(&source, &world, "zk", &SAVED);

@@ -187,7 +187,7 @@ async fn create_from_checks_the_backup_and_the_cluster() {
         );
     }
     let invalid = world.zk("create zk --from Cargo.toml --dry-run").await;
-    assert_ne!(invalid.exit as u8, 0, "{invalid}");
+    assert_ne!(invalid.exit.code(), 0, "{invalid}");
     world.api.deny("create services");
     world.zk(line).await.failed();
 }

@@ -82,7 +82,7 @@ async fn nothing_is_touched_without_the_name_and_every_right() {
         world.api.deny(&right);
         let said = world.zk(&line("--confirm zk").0).await;
         assert!(
-            said.exit as u8 == 0 || !world.api.applied_changes().contains("zk"),
+            said.exit.code() == 0 || !world.api.applied_changes().contains("zk"),
             "{right}: {said}"
         );
     }
@@ -114,7 +114,7 @@ async fn cut_off_at_each_change_it_continues_or_is_undone() {
         let world = World::with_zk().await;
         let old = data(&world);
         world.api.fault(Trigger::After(at), ApiFault::Drop);
-        assert_ne!(world.zk(&line).await.exit as u8, 0);
+        assert_ne!(world.zk(&line).await.exit.code(), 0);
         world.api.reset();
         if undoes {
             let status = world.zk("status zk").await.stdout;
@@ -122,7 +122,7 @@ async fn cut_off_at_each_change_it_continues_or_is_undone() {
                 !(status.contains("being restored") && status.contains("zk create")),
                 "{status}"
             );
-            let works = world.zk("restore zk --undo").await.exit as u8 == 0;
+            let works = world.zk("restore zk --undo").await.exit.code() == 0;
             assert!(
                 if works {
                     data(&world) == old

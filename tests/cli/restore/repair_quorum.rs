@@ -72,7 +72,7 @@ async fn cut_off_at_each_change_it_continues_with_the_newest() {
         world.api.reset();
         let said = world.zk(&line).await;
         assert!(
-            said.exit as u8 == 0 && restored(&world) == 3,
+            said.exit.code() == 0 && restored(&world) == 3,
             "{at}: {said}"
         );
     }

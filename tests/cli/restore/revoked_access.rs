@@ -81,7 +81,7 @@ async fn a_resumed_restore_sends_the_same_acls() {
         let (source, from) = changed("").await;
         let (world, line) = (&source.world, format!("{IN_PLACE} {from}"));
         world.api.fault(Trigger::After(at), ApiFault::Drop);
-        assert_ne!(world.zk(&line).await.exit as u8, 0);
+        assert_ne!(world.zk(&line).await.exit.code(), 0);
         world.api.reset();
         run(world, &line).await;
         assert_matches_secrets(world, sent_acl);

@@ -69,7 +69,7 @@ async fn a_replacement_that_has_begun_is_not_held_up_by_an_image() {
     world
         .api
         .fault(Trigger::Always("delete pods"), ApiFault::Drop);
-    assert_ne!(world.zk(line).await.exit as u8, 0);
+    assert_ne!(world.zk(line).await.exit.code(), 0);
     world.api.reset();
     world.api.store(|store| {
         store.change("statefulsets", "zk-server-2", |set| {

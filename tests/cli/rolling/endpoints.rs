@@ -64,7 +64,7 @@ async fn a_terminating_pod_is_in_no_service_and_keeps_its_controller() {
             .api
             .store(|store| store.controllers.pace.ending = 1000);
         let outcome = world.zk(&format!("{line} --yes --timeout 20s")).await;
-        assert_eq!(outcome.exit as u8, 124, "{outcome}");
+        assert_eq!(outcome.exit.code(), 124, "{outcome}");
         assert!(services_of(&world, 2).is_empty(), "{line}");
         assert_eq!(services_of(&world, 3).len(), 3, "{line}");
         let pod = world.api.object("pods", "zk-server-2-0").unwrap();
@@ -154,7 +154,7 @@ async fn a_delay_that_does_not_fit_the_grace_period_is_refused() {
     for delay in ["0s", "1500ms", "31s"] {
         let line = format!("update zk --shutdown-delay {delay}");
         let outcome = world.zk(&line).await;
-        assert_eq!(outcome.exit as u8, 2, "{outcome}");
+        assert_eq!(outcome.exit.code(), 2, "{outcome}");
         assert!(outcome.stderr.contains("from 1s to 30s"), "{outcome}");
     }
     assert_eq!(done(&world), "");

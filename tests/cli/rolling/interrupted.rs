@@ -144,7 +144,7 @@ async fn cut_off_at_each_change(case: Case) {
         let world = begun(&case).await;
         world.api.fault(Trigger::After(number), ApiFault::Drop);
         let cut = world.zk(&format!("{} --timeout 12s", case.line)).await;
-        assert_ne!(cut.exit as u8, 0, "{cut}");
+        assert_ne!(cut.exit.code(), 0, "{cut}");
         world.api.reset();
         world.zk(case.line).await.succeeded();
         is_same(&world, &whole, &format!("cut off after {number}"));
@@ -163,7 +163,7 @@ async fn answers_are_lost(case: Case) {
             .fault(Trigger::At(number + 1), ApiFault::DropResponse);
         let outcome = world.zk(case.line).await;
         let when = format!("no answer to {}: {outcome}", number + 1);
-        assert_eq!(outcome.exit as u8, 0, "{when}");
+        assert_eq!(outcome.exit.code(), 0, "{when}");
         is_same(&world, &whole, &when);
     }
 }

@@ -46,7 +46,7 @@ async fn the_rest_goes_while_delete_looks() {
         let empty = ApiFault::Meanwhile(|store| store.objects.clear());
         world.api.fault(Trigger::At(request), empty);
         let said = world.zk("delete zk --yes").await;
-        let is_true = said.exit as u8 == 0 || said.stderr.contains("not found");
+        let is_true = said.exit.code() == 0 || said.stderr.contains("not found");
         assert!(is_true, "{request}: {said}");
     }
 }

@@ -19,7 +19,7 @@ async fn waiting_sends_few_requests() {
         .servers
         .set_behaviour(1, Behaviour::Electing(usize::MAX));
     let waited = world.zk("create zk -q --timeout 40s").await;
-    assert_eq!(waited.exit as u8, 124, "{waited}");
+    assert_eq!(waited.exit.code(), 124, "{waited}");
     let log = world.api.log();
     // The diagnosis after the timeout reads each object once by its name.
     let lists = |of: &str| {

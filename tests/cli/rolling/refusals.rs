@@ -204,7 +204,7 @@ async fn invalid_settings_are_refused() {
         "--jvm-flags=-Dzookeeper.forceSync=no",
     ] {
         let outcome = world.zk(&format!("update zk {flags}")).await;
-        assert_eq!(outcome.exit as u8, 2, "{outcome}");
+        assert_eq!(outcome.exit.code(), 2, "{outcome}");
         said += &outcome.stderr;
     }
     insta::assert_snapshot!(said, @r#"

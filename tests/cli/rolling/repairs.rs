@@ -49,7 +49,7 @@ async fn interrupt(world: &World, line: &str) {
         .api
         .store(|it| it.controllers.pace.starting = usize::MAX);
     let cut = world.zk(&format!("{line} --yes --timeout 8s")).await;
-    assert_eq!(cut.exit as u8, 124, "{line}: {cut}");
+    assert_eq!(cut.exit.code(), 124, "{line}: {cut}");
     world.api.store(|store| {
         store.controllers.pace.starting = 0;
         for key in std::mem::take(&mut store.controllers.starting).keys() {

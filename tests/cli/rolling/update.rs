@@ -293,6 +293,6 @@ async fn labels_of_objects_restart_nobody_and_reach_new_servers() {
         "{secret}"
     );
     for reserved in ["--label server=1", "--annotation kubectl-zk/change=1"] {
-        assert_eq!(updated(&world, reserved).await.exit as u8, 2);
+        assert_eq!(updated(&world, reserved).await.exit.code(), 2);
     }
 }

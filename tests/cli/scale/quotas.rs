@@ -89,7 +89,7 @@ async fn a_scoped_quota_counts_the_pods_that_it_covers() {
             set_quota(world, &spec, "pods", 1);
             let outcome = world.zk(&format!("{SCALE} --dry-run")).await;
             assert_eq!(
-                outcome.exit as u8,
+                outcome.exit.code(),
                 u8::from(is_covered),
                 "{spec}: {outcome}"
             );

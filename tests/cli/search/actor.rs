@@ -160,7 +160,7 @@ async fn run(
     let exit = tokio::time::timeout(Duration::from_secs(86_400), verb).await;
     match exit {
         Ok(exit) => Ended {
-            code: Some(exit as u8),
+            code: Some(exit.code()),
             said: capture.stderr() + &answers.map(|_| capture.stdout()).unwrap_or_default(),
         },
         Err(_) => failed("it never ends"),

@@ -158,7 +158,7 @@ async fn suites_that_the_plugin_lacks_must_fit_the_key() {
             format!("update zk --config ssl.ciphersuites=TLS_ECDHE_{key}_WITH_AES_128_CBC_SHA256");
         let outcome = world.zk(&line).await;
         assert_eq!(
-            (outcome.exit as u8, restarts(&world)),
+            (outcome.exit.code(), restarts(&world)),
             (exit, restarted),
             "{outcome}"
         );

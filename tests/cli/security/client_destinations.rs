@@ -51,7 +51,7 @@ async fn a_dry_run_writes_and_prints_no_key() {
 async fn a_printed_secret_is_not_stored() {
     let world = created("--tls").await;
     let guess = says(&world, "tls client zk app -o yaml", "use --print-secret").await;
-    assert_eq!((guess.exit as u8, guess.stdout.as_str()), (2, ""));
+    assert_eq!((guess.exit.code(), guess.stdout.as_str()), (2, ""));
     let outcome = world
         .zk("tls client zk app --print-secret --secret-name certs --secret-namespace shop")
         .await;

@@ -114,7 +114,7 @@ async fn every_verb_notices_a_missing_intermediate() {
             "in Secret own, append the intermediate CAs to tls.crt",
         )
         .await;
-        assert_eq!(outcome.exit as u8, exit, "{line}: {outcome}");
+        assert_eq!(outcome.exit.code(), exit, "{line}: {outcome}");
     }
     says(
         &world,
@@ -250,7 +250,7 @@ async fn keys_and_names_of_openssl_are_accepted_or_refused_with_the_reason() {
             text,
         )
         .await;
-        assert_eq!(outcome.exit as u8, exit, "{outcome}");
+        assert_eq!(outcome.exit.code(), exit, "{outcome}");
     }
 }
 

@@ -38,7 +38,7 @@ async fn run_hint(world: &World, text: &str, label: &str, flags: &str) -> (Outco
 async fn a_znode_that_the_leader_lacks_is_critical_and_can_be_kept() {
     let world = with(3, |it| it.own_znode = Some(("/t", 3))).await;
     let status = world.zk("status zk --exit-code").await;
-    assert_ne!(status.exit as u8, 0, "{status}");
+    assert_ne!(status.exit.code(), 0, "{status}");
     let found = "critical: clients read other data from server 3 than from leader 2";
     assert!(status.stdout.contains(found), "{status}");
     let words: Vec<&str> = status.stdout.split_whitespace().collect();

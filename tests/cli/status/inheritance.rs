@@ -87,7 +87,7 @@ async fn type_line(world: &World, line: &str) {
 /// Asserts that the first finding has this text, and that its fix restores all names.
 async fn assert_heals(world: &World, text: &str) {
     assert_ne!(
-        world.zk("status zk --exit-code").await.exit as u8,
+        world.zk("status zk --exit-code").await.exit.code(),
         0,
         "{text}"
     );

@@ -108,7 +108,7 @@ async fn sorted() {
     assert_eq!(sorted("--sort-by {.inSync}").await, "beta old zk alpha");
     assert_eq!(sorted("--sort-by verdict").await, "beta old zk alpha");
     let outcome = world.zk("status --sort-by .nothing").await;
-    assert_eq!(outcome.exit as u8, 2);
+    assert_eq!(outcome.exit.code(), 2);
     insta::assert_snapshot!(outcome.stderr, @r#"error: couldn't find any field with path ".nothing" in the list of objects"#);
 }
 
@@ -164,7 +164,7 @@ async fn in_pages_of_another_size() {
 #[tokio::test(start_paused = true)]
 async fn a_name_and_a_selector_exclude_each_other() {
     let outcome = World::default().zk("status zk -l a=b").await;
-    assert_eq!(outcome.exit as u8, 2);
+    assert_eq!(outcome.exit.code(), 2);
     insta::assert_snapshot!(outcome.stderr, @r"
     error: NAME cannot be used with --selector
     hint: see kubectl zk status --help

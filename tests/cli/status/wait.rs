@@ -54,7 +54,7 @@ async fn invalid_flags_and_names_are_refused() {
         "status zk --timeout 3s",
         "status zk --fail-on info",
     ] {
-        assert_eq!(world.zk(line).await.exit as u8, 2, "{line}");
+        assert_eq!(world.zk(line).await.exit.code(), 2, "{line}");
     }
     let missing = world.zk("status kz --wait").await;
     assert!(
@@ -69,7 +69,7 @@ async fn findings_set_the_exit_code_on_request() {
     let codes = async |world: &World| {
         let mut codes = Vec::new();
         for flag in ["", "--exit-code", "--fail-on warning", "--fail-on critical"] {
-            codes.push(world.zk(&format!("status {flag}")).await.exit as u8);
+            codes.push(world.zk(&format!("status {flag}")).await.exit.code());
         }
         codes
     };

@@ -135,7 +135,7 @@ fn no_name_from_a_server_leads_out_of_the_destination() {
         });
         let outcome = zk.run("cp zk -r zk:/a DIR/copy --yes");
         assert_eq!(
-            outcome.exit as u8,
+            outcome.exit.code(),
             u8::from(name.contains('/')),
             "{name}: {outcome}"
         );
@@ -190,7 +190,7 @@ fn an_upload_follows_links_but_no_loop() {
     zk.ok("cp zk -r DIR/a zk:/a");
     assert_eq!(zk.ok("get zk /a/link"), "data");
     std::os::unix::fs::symlink(".", zk.file("a/loop")).unwrap();
-    assert_eq!(zk.run("cp zk -r DIR/a zk:/b").exit as u8, 2);
+    assert_eq!(zk.run("cp zk -r DIR/a zk:/b").exit.code(), 2);
     assert_eq!(zk.paths(), ["/a", "/a/file", "/a/link"]);
 }
 

@@ -59,7 +59,7 @@ impl Model {
         self.history.push(line.to_owned());
         let outcome = self.zk.run(&format!("{line} --yes"));
         assert_eq!(
-            outcome.exit as u8 == 0,
+            outcome.exit.code() == 0,
             succeeds,
             "{:#?}\n{outcome}",
             self.history

@@ -170,7 +170,7 @@ fn names_and_acls_from_a_server_are_escaped() {
     for line in lines {
         let outcome = zk.answering("n", &line);
         assert_eq!(
-            outcome.exit as u8,
+            outcome.exit.code(),
             u8::from(!line.contains(" -o ")),
             "{line}: {outcome}"
         );

@@ -32,7 +32,7 @@ fn znodes_that_vanish_or_appear_meanwhile() {
             let zk = Fixture::new(&["/a/b/c", "/a/d", "/ab"]);
             zk.fault(moment, 1, fault);
             let outcome = zk.run(&format!("{REMOVE} --ignore-not-found"));
-            assert_eq!(outcome.exit as u8, 0, "{moment}: {outcome}");
+            assert_eq!(outcome.exit.code(), 0, "{moment}: {outcome}");
             assert_eq!(zk.paths(), ["/ab"], "{moment}");
             assert!(
                 zk.world.servers.traffic(|it| it.faults.is_empty()),
