@@ -199,7 +199,7 @@ impl Command {
             Self::Monitoring(args) => Some(&mut args.name),
             Self::Report(args) => Some(&mut args.name),
             Self::Export(args) => Some(&mut args.name),
-            Self::Diff(args) => Some(&mut args.name),
+            Self::Diff(args) if args.filename.is_empty() => Some(&mut args.name),
             Self::ConnectionString(args) => Some(&mut args.name),
             _ => None,
         }

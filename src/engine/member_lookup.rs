@@ -1,4 +1,5 @@
-//! Finds the ensemble that a pod or a StatefulSet belongs to, for a name such as `pod/NAME`.
+//! Finds the ensemble that a pod or a StatefulSet belongs to, for a name such as `pod/NAME`,
+//! or the only one of the namespace for an omitted name.
 //! It also suggests the command that was meant if an object's name is given for an ensemble's.
 
 use crate::cluster::observe::lists::Scope;
@@ -59,13 +60,46 @@ impl ObjectName {
     }
 }
 
-/// Replaces `pod/NAME` or `statefulset/NAME` with the name of its ensemble. Any other name stays
-/// as it is, without a request.
+/// Replaces an omitted name, `pod/NAME` or `statefulset/NAME` with the name of its ensemble. Any
+/// other name stays as it is, without a request.
 pub(crate) async fn resolve(context: &Context<'_>, name: &mut EnsembleName) -> Result<(), Error> {
-    if let Some((kind, member)) = name.as_str().split_once('/') {
+    if name.as_str() == EnsembleName::SOLE {
+        *name = Box::pin(sole_ensemble(context)).await?;
+    } else if let Some((kind, member)) = name.as_str().split_once('/') {
         *name = Box::pin(ensemble_of(context, kind, member)).await?;
     }
     Ok(())
+}
+
+/// Returns the namespace's only ensemble.
+pub(crate) async fn sole_ensemble(context: &Context<'_>) -> Result<EnsembleName, Error> {
+    let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
+    let scope = Scope {
+        namespace: Some(namespace.clone()),
+        ..Scope::default()
+    };
+    let mut all = observe_all(cluster, &scope, ProbeOptions::nobody()).await?;
+    all.extend(
+        Box::pin(observe_all_third_party(
+            cluster,
+            &scope,
+            ProbeOptions::default(),
+        ))
+        .await?,
+    );
+    let names: Vec<&str> = all.iter().map(|it| it.name.as_str()).collect();
+    match all.as_slice() {
+        [one] => Ok(one.name.clone()),
+        [] => Err(Error::new(
+            Kind::NotFound,
+            format!("no ensemble found in namespace {namespace:?}"),
+        )
+        .hint(command!("kubectl zk status -A").in_cluster())),
+        _ => Err(Error::new(
+            Kind::Usage,
+            format!("name one of the ensembles: {}", names.join(", ")),
+        )),
+    }
 }
 
 async fn ensemble_of(context: &Context<'_>, kind: &str, name: &str) -> Result<EnsembleName, Error> {

@@ -54,6 +54,14 @@ pub(crate) fn ensemble_or_member(text: &str) -> Result<EnsembleName, InvalidName
     }
 }
 
+/// Like `ensemble_or_member`, for a NAME whose default is `EnsembleName::SOLE`.
+pub(crate) fn ensemble_member_or_sole(text: &str) -> Result<EnsembleName, InvalidName> {
+    match text {
+        EnsembleName::SOLE => Ok(EnsembleName::third_party(text)),
+        _ => ensemble_or_member(text),
+    }
+}
+
 /// Parses the path of a subtree, which may end in a slash.
 pub(crate) fn subtree(text: &str) -> Result<Chroot, InvalidChroot> {
     let trimmed = text.strip_suffix('/').filter(|it| 1 < it.len());

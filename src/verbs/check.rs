@@ -5,11 +5,8 @@
 use clap::Args;
 use tokio::sync::oneshot;
 
-use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::observe_all;
-use crate::cluster::observe::third_party::observe_all_third_party;
-use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::member_lookup;
 use crate::engine::observation_for_reports::Depth;
 use crate::engine::observation_for_reports::observe_and_share;
 use crate::engine::server_log::down_server_warnings;
@@ -17,7 +14,6 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::error::Kind;
 use crate::flags::fail_on::ExitCodeFlags;
 use crate::flags::preflight::PreflightFlags;
 use crate::flags::value_parsers;
@@ -95,7 +91,7 @@ pub(crate) struct CheckArgs {
 pub(crate) async fn run(context: &Context<'_>, args: CheckArgs) -> Result<Exit, Error> {
     let name = match args.name {
         Some(name) => name,
-        None => sole_ensemble(context).await?,
+        None => member_lookup::sole_ensemble(context).await?,
     };
     if args.pre {
         let view = Box::pin(run_checks(context, &name, args.planned.0)).await?;
@@ -142,36 +138,6 @@ pub(crate) async fn run(context: &Context<'_>, args: CheckArgs) -> Result<Exit, 
         &args.output,
         args.fails.fails_health(&health),
     )
-}
-
-async fn sole_ensemble(context: &Context<'_>) -> Result<EnsembleName, Error> {
-    let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
-    let scope = Scope {
-        namespace: Some(namespace.clone()),
-        ..Scope::default()
-    };
-    let mut all = observe_all(cluster, &scope, ProbeOptions::nobody()).await?;
-    all.extend(
-        Box::pin(observe_all_third_party(
-            cluster,
-            &scope,
-            ProbeOptions::default(),
-        ))
-        .await?,
-    );
-    let names: Vec<&str> = all.iter().map(|it| it.name.as_str()).collect();
-    match all.as_slice() {
-        [one] => Ok(one.name.clone()),
-        [] => Err(Error::new(
-            Kind::NotFound,
-            format!("no ensemble found in namespace {namespace:?}"),
-        )
-        .hint(command!("kubectl zk status -A").in_cluster())),
-        _ => Err(Error::new(
-            Kind::Usage,
-            format!("name one of the ensembles: {}", names.join(", ")),
-        )),
-    }
 }
 
 fn show(

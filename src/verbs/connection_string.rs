@@ -104,8 +104,8 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// removed. If the ensemble has TLS, it names the TLS port.
 #[derive(Args, Debug)]
 pub(crate) struct ConnectionStringArgs {
-    /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    /// Name of the ensemble [default: the only one in the namespace]
+    #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
     pub(crate) name: EnsembleName,
     /// List every server by its own address: the members of the committed configuration
     #[arg(long, conflicts_with = "external")]

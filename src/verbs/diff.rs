@@ -5,7 +5,6 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use clap::builder::ArgPredicate;
 
 use crate::apply::flags::ensemble_file;
 use crate::apply::flags::ensemble_file::EnsembleFile;
@@ -102,14 +101,12 @@ pub(crate) const WITH_FILE: VerbSpec = VerbSpec::subcommand("apply.diff", SURVEY
     long_about
 )]
 pub(crate) struct DiffArgs {
-    /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble_or_member, required = false, required_unless_present = "filename")]
-    // The released field cannot become optional, so it has a placeholder beside a file.
-    #[arg(default_value_if("filename", ArgPredicate::IsPresent, "unused"))]
+    /// Name of the ensemble [default: those of the files, or else the only one in the namespace]
+    #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
     pub(crate) name: EnsembleName,
     /// Ensemble file, directory of such files, or - for standard input (can be repeated)
     #[arg(short = 'f', long, conflicts_with = "name", value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
-    filename: Vec<PathBuf>,
+    pub(crate) filename: Vec<PathBuf>,
     /// Also read the subdirectories of a directory
     #[arg(short = 'R', long, conflicts_with = "name")]
     recursive: bool,

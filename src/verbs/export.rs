@@ -81,8 +81,8 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// certificates, the backup schedule and monitoring. Passwords and keys stay in their Secrets.
 #[derive(Args, Debug)]
 pub(crate) struct ExportArgs {
-    /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    /// Name of the ensemble [default: the only one in the namespace]
+    #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
     pub(crate) name: EnsembleName,
     /// Output format: json or yaml
     #[arg(

@@ -76,8 +76,8 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 #[command(about = "Print the logs of all servers", long_about)]
 pub(crate) struct LogsArgs {
-    /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    /// Name of the ensemble [default: the only one in the namespace]
+    #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
     pub(crate) name: EnsembleName,
     /// Only the server with this id (can be repeated)
     #[arg(long = "id", value_name = "N", value_delimiter = ',')]

@@ -72,8 +72,8 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 #[command(about = "Print alerts and a dashboard", long_about)]
 pub(crate) struct MonitoringArgs {
-    /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    /// Name of the ensemble [default: the only one in the namespace]
+    #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
     pub(crate) name: EnsembleName,
     /// Print a plain file instead of the objects
     #[arg(long = "for", value_enum, value_name = "FILE-KIND")]

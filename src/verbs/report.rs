@@ -99,8 +99,8 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 #[command(about = "Collect diagnostics for troubleshooting", long_about)]
 pub(crate) struct ReportArgs {
-    /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    /// Name of the ensemble [default: the only one in the namespace]
+    #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
     pub(crate) name: EnsembleName,
     /// Output file (a gzipped tar archive), directory, or - for standard output
     /// [default: NAME-report-TIME.tgz]

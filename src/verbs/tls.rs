@@ -91,8 +91,8 @@ enum TlsCommand {
 /// Show the certificate that each server presents, with its issuer, names and dates
 #[derive(Args, Debug)]
 struct StatusArgs {
-    /// Name of the ensemble
-    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    /// Name of the ensemble [default: the only one in the namespace]
+    #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
     name: EnsembleName,
     /// Output format: table, wide, json, yaml, name, jsonpath=…, custom-columns=…
     #[arg(

@@ -67,8 +67,8 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 #[command(about = "Show the current load", long_about)]
 pub(crate) struct TopArgs {
-    /// Name of the ensemble, or pod/NAME or statefulset/NAME of one of its servers
-    #[arg(value_parser = value_parsers::ensemble_or_member)]
+    /// Name of the ensemble, or pod/NAME or statefulset/NAME of one of its servers [default: the only one in the namespace]
+    #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
     pub(crate) name: EnsembleName,
     /// What the rows stand for
     #[arg(long, value_enum, default_value = "server", value_name = "KIND")]

@@ -115,8 +115,8 @@ enum UserCommand {
     },
     /// List the users
     List {
-        /// Name of the ensemble
-        #[arg(value_parser = value_parsers::ensemble_or_member)]
+        /// Name of the ensemble [default: the only one in the namespace]
+        #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
         name: EnsembleName,
         /// Output format: table, json, yaml, name, jsonpath=…, custom-columns=…
         #[arg(

@@ -103,6 +103,18 @@ fn a_pod_stands_for_the_ensemble_that_is_read() {
     });
 }
 
+/// Other arguments follow the name of `exec` and `znode`, and `status` lists all ensembles without one.
+#[test]
+fn the_only_ensemble_is_read_if_the_name_is_omitted() {
+    run_cases(|zk, case| {
+        let needs_name = ["status", "exec", "znode", "backup"];
+        if case.effect != Effect::Reads || needs_name.iter().any(|it| case.line.starts_with(it)) {
+            return Ok(());
+        }
+        zk.same_output(&case.line, " NAME", "")
+    });
+}
+
 #[test]
 fn a_final_slash_names_the_same_znode() {
     run_cases(|zk, case| zk.same_output(&case.line, "PATH", "PATH/"));

@@ -37,6 +37,9 @@ pub enum InvalidName {
 }
 
 impl EnsembleName {
+    /// Stands for the only ensemble of the namespace, until `member_lookup::resolve` has found it.
+    pub(crate) const SOLE: &str = "/";
+
     /// Wraps the name of a third-party ensemble without validation, since it may be any object
     /// name. The plugin never creates an ensemble under such a name.
     pub(crate) fn third_party(name: &str) -> Self {

@@ -55,7 +55,6 @@ async fn chroots() {
 #[tokio::test(start_paused = true)]
 async fn flags_that_do_not_fit_together() {
     refused(&[
-        ("connection-string", "error: exactly one NAME is required, got 0\nhint: see kubectl zk connection-string --help"),
         ("connection-string Zk", "error: \"Zk\" is not a valid ensemble name: use lower-case letters, digits and '-', starting with a letter and not ending in '-'"),
         ("connection-string zk zk2", "error: unexpected argument \"zk2\"\nhint: see kubectl zk connection-string --help"),
         ("connection-string zk --create-chroot", "error: required flag --chroot not set\nhint: see kubectl zk connection-string --help"),
