@@ -15,6 +15,7 @@ pub(crate) mod exec;
 pub(crate) mod export;
 pub(crate) mod logs;
 pub(crate) mod monitoring;
+pub(crate) mod port_forward;
 pub(crate) mod rbac;
 pub(crate) mod repair;
 pub(crate) mod replace;
@@ -71,6 +72,7 @@ pub(crate) enum Command {
     User(Box<user::UserArgs>),
     Delete(delete::DeleteArgs),
     ConnectionString(Box<connection_string::ConnectionStringArgs>),
+    PortForward(port_forward::PortForwardArgs),
     Rbac(rbac::RbacArgs),
     Version(version::VersionArgs),
 }
@@ -112,6 +114,7 @@ pub const ALL: &[&VerbSpec] = &[
     &user::VERB,
     &delete::VERB,
     &connection_string::VERB,
+    &port_forward::VERB,
     &rbac::VERB,
     &version::VERB,
     &completion::VERB,
@@ -156,6 +159,7 @@ impl Command {
             Self::User(_) => &user::VERB,
             Self::Delete(_) => &delete::VERB,
             Self::ConnectionString(_) => &connection_string::VERB,
+            Self::PortForward(_) => &port_forward::VERB,
             Self::Rbac(_) => &rbac::VERB,
             Self::Version(_) => &version::VERB,
         }
@@ -201,6 +205,7 @@ impl Command {
             Self::Export(args) => Some(&mut args.name),
             Self::Diff(args) if args.filename.is_empty() => Some(&mut args.name),
             Self::ConnectionString(args) => Some(&mut args.name),
+            Self::PortForward(args) => Some(&mut args.name),
             _ => None,
         }
     }
@@ -241,6 +246,7 @@ impl Command {
             Self::ConnectionString(args) => {
                 with_context(invocation, connection_string::run, *args).await
             }
+            Self::PortForward(args) => with_context(invocation, port_forward::run, args).await,
             Self::Rbac(args) => rbac::run(ui, args, &[ALL, SUBCOMMANDS].concat(), || {
                 invocation.namespace()
             }),

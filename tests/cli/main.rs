@@ -38,6 +38,7 @@ mod member_names;
 mod monitoring;
 mod network_policy;
 mod outside_edits;
+mod port_forward;
 mod preflight;
 mod rbac;
 mod report;

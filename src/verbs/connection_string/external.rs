@@ -9,7 +9,6 @@ use crate::engine::Context;
 use crate::engine::service_address::validated_address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::connect_string::Route;
-use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::settings::access::NETWORK_POLICY;
 use crate::ensemble::settings::access::SERVICE_TYPE;
 use crate::ensemble::suggestion::command;
@@ -155,9 +154,8 @@ async fn not_exposed(
     service: &ClientService,
     kind: &str,
 ) -> Error {
-    let port = service.port.unwrap_or(CLIENT_PORT);
     let (is_ours, service) = (service.is_ours, &service.name);
-    let forward = command!("kubectl port-forward service/{} {}", service, port);
+    let forward = command!("kubectl zk port-forward {}", name);
     let expose = if is_ours {
         context
             .look_up_advice(

@@ -168,7 +168,7 @@ async fn an_unexposed_ensemble_gets_hints() {
     --- stdout
     --- stderr
     error: ensemble zk has no address outside the cluster: Service zk-client is of type ClusterIP
-    hint: from this machine only: kubectl port-forward service/zk-client 2181 -n default
+    hint: from this machine only: kubectl zk port-forward zk -n default
     hint: for all clients (NodePort works as well): kubectl zk update zk --service-type LoadBalancer --network-policy=open -n default
     ");
     // Nothing to wait for.

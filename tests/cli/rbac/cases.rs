@@ -69,6 +69,10 @@ const CHECK: [Case; 3] = [
     after("", stuck, "check zk"),
 ];
 const EXEC: [Case; 2] = [on("", "exec zk ruok"), on("", "exec other ruok")];
+const PORT_FORWARD: [Case; 2] = [
+    on("", "port-forward zk -q -- true"),
+    on("", "port-forward other -q -- true"),
+];
 const ZNODE: [Case; 2] = [
     on("", "znode ls zk / --superuser"),
     on("", "znode ls other / --superuser"),
@@ -208,6 +212,7 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
         "status" => &STATUS,
         "check" => &CHECK,
         "exec" => &EXEC,
+        "port-forward" => &PORT_FORWARD,
         "znode" => &ZNODE,
         "logs" => &LOGS,
         "top" => &TOP,

@@ -144,6 +144,7 @@ hold! {
     of_user: "user",
     of_delete: "delete",
     of_connection_string: "connection-string",
+    of_port_forward: "port-forward",
 }
 
 /// Its preflight cannot run here, so the cases use only some of its permissions. It must ask for

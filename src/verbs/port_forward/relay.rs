@@ -1,0 +1,151 @@
+//! Carries each local connection to a server that serves, taking the servers in turn.
+//! It holds how long a connection waits for an election, and for the answer to its last request.
+
+use std::convert::Infallible;
+use std::time::Duration;
+
+use futures::StreamExt as _;
+use futures::stream::FuturesUnordered;
+use tokio::io::BufReader;
+use tokio::io::copy_buf;
+use tokio::net::TcpListener;
+use tokio::net::TcpStream;
+use tokio::time::Instant;
+use tokio::time::sleep;
+
+use crate::cluster::observe::minimal_pod_observation::observe_pods;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::stream::Stream;
+use crate::cluster::server::stream::Unreachable;
+use crate::engine::Context;
+use crate::engine::ensemble_lookup::deleted_error;
+use crate::engine::stale_servers;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Mode;
+use crate::ensemble::Observed;
+use crate::ensemble::suggestion::command;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::text::text;
+
+/// How long a connection waits for a server, as during an election, before it is closed.
+const ELECTION_TIMEOUT: Duration = Duration::from_secs(10);
+
+const RETRY_INTERVAL: Duration = Duration::from_millis(250);
+
+/// How long a client that has finished sending, such as `nc`, can still get its answer. A
+/// port-forward cannot be closed in only one direction.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
+
+const BUFFER_SIZE: usize = 64 << 10;
+
+pub(super) struct Relay<'a> {
+    pub(super) context: &'a Context<'a>,
+    pub(super) name: &'a EnsembleName,
+    /// Whether the clients reach the TLS port. Their TLS ends at the server.
+    pub(super) uses_tls: bool,
+}
+
+impl Relay<'_> {
+    pub(super) async fn serve(&self, listener: TcpListener) -> Infallible {
+        let (mut connections, mut turn) = (FuturesUnordered::new(), 0_usize);
+        loop {
+            let accept = async {
+                loop {
+                    match listener.accept().await {
+                        Ok((client, _)) => return client,
+                        Err(why) => self.warn(&Error::new(Kind::Internal, why.to_string())),
+                    }
+                    // The process may have run out of file descriptors.
+                    sleep(RETRY_INTERVAL).await;
+                }
+            };
+            tokio::select! {
+                client = accept => {
+                    turn = turn.wrapping_add(1);
+                    connections.push(self.forward(client, turn));
+                }
+                Some(()) = connections.next() => {}
+            }
+        }
+    }
+
+    async fn forward(&self, client: TcpStream, turn: usize) {
+        let deadline = Instant::now() + ELECTION_TIMEOUT;
+        loop {
+            let connect = async {
+                let seen = observe_pods(self.context.cluster, self.name).await?;
+                let seen = seen.ok_or_else(|| deleted_error(self.name))?;
+                self.connect(&seen, turn).await
+            };
+            match Box::pin(connect).await {
+                Ok(server) => return copy_both_ways(client, server).await,
+                Err(error) if deadline < Instant::now() => return self.warn(&error),
+                Err(_) => sleep(RETRY_INTERVAL).await,
+            }
+        }
+    }
+
+    /// Opens a stream to the first server that serves, beginning at the one whose turn it is. All
+    /// connections arrive from its loopback address, so they share its `maxClientCnxns`.
+    pub(super) async fn connect(
+        &self,
+        seen: &Observed,
+        turn: usize,
+    ) -> Result<Box<dyn Stream>, Error> {
+        let (context, name) = (self.context, self.name);
+        let stale = stale_servers::find(context, seen).await?;
+        let members = seen.members.values().filter(|it| !stale.contains(&it.id));
+        let mut pods: Vec<_> = members.filter_map(|it| it.pod.as_ref()).collect();
+        let first = turn.checked_rem(pods.len()).unwrap_or_default();
+        pods.rotate_left(first);
+        // A hung server costs the whole timeout, and one that is stopping another connection.
+        pods.sort_by_key(|it| (it.deleting, !it.ready));
+        let dial = context.cluster.dial(&seen.namespace);
+        for pod in pods {
+            let plain = Access::new(&*dial, pod, context.cluster.deadline());
+            let Some(server) = (if self.uses_tls {
+                plain.at_tls_port()
+            } else {
+                Some(plain)
+            }) else {
+                continue;
+            };
+            let server = server.with_tls(None);
+            match futures::join!(stale_servers::mode_of(context, pod), server.client()) {
+                (_, Err(ref why @ Unreachable::Forbidden(ref denied))) => {
+                    let text = format!("cannot reach pod {}: {why}", pod.name);
+                    return Err(Error::new(Kind::Cluster, text).lacking(denied));
+                }
+                (Some(mode), Ok(stream)) if mode != Mode::ReadOnly => return Ok(stream),
+                _ => {}
+            }
+        }
+        let text = format!("no server of ensemble {name} serves clients");
+        Err(Error::new(Kind::Cluster, text).hint(command!("kubectl zk status {}", name)))
+    }
+
+    fn warn(&self, error: &Error) {
+        let text = text!("a connection is not forwarded: {}", error);
+        self.context.ui.warning(&text);
+    }
+}
+
+/// Ends when either side does. A ZooKeeper client then connects again, and resumes its session.
+async fn copy_both_ways(mut client: TcpStream, server: Box<dyn Stream>) {
+    // A failure would only make small requests slower.
+    let _ = client.set_nodelay(true);
+    let (from_client, mut to_client) = client.split();
+    let (from_server, mut to_server) = tokio::io::split(server);
+    let mut requests = BufReader::with_capacity(BUFFER_SIZE, from_client);
+    let mut responses = BufReader::with_capacity(BUFFER_SIZE, from_server);
+    let send = async {
+        if copy_buf(&mut requests, &mut to_server).await.is_ok() {
+            sleep(ANSWER_TIMEOUT).await;
+        }
+    };
+    tokio::select! {
+        () = send => {}
+        _ = copy_buf(&mut responses, &mut to_client) => {}
+    }
+}
