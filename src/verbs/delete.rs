@@ -124,6 +124,9 @@ pub(crate) struct DeleteArgs {
     /// Also delete the disks and the identity: the data is lost permanently
     #[arg(long)]
     delete_data: bool,
+    /// Succeed if the ensemble does not exist, or is already deleted
+    #[arg(long)]
+    ignore_not_found: bool,
     /// Only show what would be deleted: client (the default without a value) only reads, server
     /// validates it on the API server
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
@@ -150,11 +153,16 @@ pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit,
     let objects = owned_objects(context.cluster, name).await?;
     relabelled_error::refuse_relabelled(context, name, "delete").await?;
     let goes = |object: &OwnedObject| args.delete_data || !object.is_data();
+    let unless_ignored = |error: Error| match error.kind {
+        Kind::NotFound if args.ignore_not_found => Ok(Exit::Success),
+        _ => Err(error),
+    };
     let seen = match (seen, objects.iter().any(goes)) {
         (Some(seen), _) if !seen.is_managed() && objects.is_empty() => {
-            return Err(unless_deleted(context, name, unmanaged_error::delete_error(&seen)).await);
+            let refusal = unmanaged_error::delete_error(&seen);
+            return unless_ignored(unless_deleted(context, name, refusal).await);
         }
-        (_, false) => return Err(nothing_to_delete(context, name, &objects).await),
+        (_, false) => return unless_ignored(nothing_to_delete(context, name, &objects).await),
         (seen, true) => seen,
     };
     if let Some(right) = seen.as_ref().and_then(missing_probe_permission) {

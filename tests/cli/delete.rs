@@ -295,6 +295,23 @@ async fn a_deletion_whose_connection_breaks_is_sent_again() {
     }
 }
 
+#[tokio::test(start_paused = true)]
+async fn ignore_not_found_lets_a_script_repeat_it() {
+    let world = World::with_zk().await;
+    for flag in ["", " --delete-data"] {
+        let line = format!("delete zk --yes{flag}");
+        let repeatable = format!("{line} --ignore-not-found");
+        let first = world.zk(&repeatable).await;
+        assert!(first.succeeded().stdout.contains(" deleted"), "{first}");
+        world.zk(&line).await.failed();
+        let again = world.zk(&repeatable).await;
+        assert_eq!(again.succeeded().stdout.clone() + &again.stderr, "");
+    }
+    world.api.deny("list services");
+    let unseen = world.zk("delete zk --yes --ignore-not-found").await;
+    unseen.failed();
+}
+
 /// After an interruption at any request, a rerun deletes the ensemble and retains the data.
 #[tokio::test(start_paused = true)]
 async fn cut_off_anywhere_and_run_again() {
