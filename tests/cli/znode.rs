@@ -11,6 +11,7 @@ mod model;
 mod output;
 mod quotas;
 mod remove;
+mod scripts;
 mod watch;
 
 use std::fmt::Write as _;

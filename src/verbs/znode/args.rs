@@ -209,6 +209,9 @@ pub(super) struct SetArgs {
     /// Store null data
     #[arg(long, group = "content")]
     pub(super) null: bool,
+    /// Create the znode and its parents if they are missing
+    #[arg(long, conflicts_with = "version")]
+    pub(super) create: bool,
     /// Write only if the data has this version
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(i32).range(0..))]
     pub(super) version: Option<i32>,

@@ -73,18 +73,25 @@ pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> R
         with_parents: args.parents,
     };
     let created = write::create(client, &znode).await?;
-    if client.is_dry_run && !args.output.is_human_readable() {
+    print_created(client, &created, &znode, &args.output).await
+}
+
+async fn print_created(
+    client: &mut ZnodeClient<'_>,
+    path: &ZnodePath,
+    znode: &NewZnode<'_>,
+    output: &Format,
+) -> Result<(), Error> {
+    if client.is_dry_run && !output.is_human_readable() {
         let stat = Stat {
             ctime: Timestamp::now().as_millisecond(),
             ..Stat::default()
         };
-        return print_view(
-            client.context,
-            &args.output,
-            &predicted(&created, data, stat, acl),
-        );
+        let data = znode.data.map(<[u8]>::to_vec);
+        let view = predicted(path, data, stat, znode.acl.to_vec());
+        return print_view(client.context, output, &view);
     }
-    print_result(client, &created, "created", &args.output).await
+    print_result(client, path, "created", output).await
 }
 
 pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetArgs) -> Result<(), Error> {
@@ -101,6 +108,21 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetArgs) -> Result<
             .context
             .ui
             .warning("standard input was empty, so the new data is empty");
+    }
+    if args.create && !client.exists(&args.path).await? {
+        let znode = NewZnode {
+            path: args.path.clone(),
+            data: data.as_deref(),
+            acl: &inheritance::acl_for(client, &args.path).await?,
+            kind: ZnodeKind::Persistent { sequential: false },
+            with_parents: true,
+        };
+        match write::create(client, &znode).await {
+            Ok(path) => return print_created(client, &path, &znode, &args.output).await,
+            // Another client may have created it meanwhile.
+            Err(_) if client.exists(&args.path).await? => {}
+            Err(error) => return Err(error),
+        }
     }
     let stat = write::store(
         client,

@@ -150,6 +150,17 @@ impl<'a> ZnodeClient<'a> {
             .await
     }
 
+    /// A znode that the session may not read exists too.
+    pub(crate) async fn exists(&mut self, path: &ZnodePath) -> Result<bool, Error> {
+        self.request(Action::Read, path, async |it, path| {
+            match it.exists(path).await {
+                Err(SessionError::Server(Code::NoAuth)) => Ok(true),
+                found => Ok(found?.is_some()),
+            }
+        })
+        .await
+    }
+
     /// Runs requests for one znode, and explains their failure.
     pub(crate) async fn request<T>(
         &mut self,
