@@ -142,6 +142,23 @@ pub(super) struct ListArgs {
     /// List all descendants
     #[arg(short = 'R', short_alias = 'r', long)]
     pub(super) recursive: bool,
+    /// Sort in ascending order by this [default: the name]
+    #[arg(long, value_enum, value_name = "KEY")]
+    pub(super) sort_by: Option<SortKey>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub(super) enum SortKey {
+    /// The number that ends a sequential znode's name, as for the holder of a lock
+    Sequence,
+    /// The order of creation
+    Created,
+    /// The order of the last changes to the data
+    Modified,
+    /// The size of the data
+    Size,
+    /// The number of children
+    Children,
 }
 
 #[derive(Args, Debug)]

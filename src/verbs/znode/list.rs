@@ -10,6 +10,7 @@ use crate::ui::format::units;
 use crate::ui::terminal::escape;
 use crate::verbs::znode::args::FindArgs;
 use crate::verbs::znode::args::ListArgs;
+use crate::verbs::znode::args::SortKey;
 use crate::verbs::znode::args::TreeArgs;
 use crate::znode::view::list::ZnodeList;
 use crate::znode::workflow::client::ZnodeClient;
@@ -57,7 +58,7 @@ fn max_depth(args: &TreeArgs) -> usize {
 
 pub(super) async fn ls(client: &mut ZnodeClient<'_>, args: &ListArgs) -> Result<(), Error> {
     if !is_one_list(args) {
-        return list(client, &args.tree, is_recursive(args)).await;
+        return list(client, &args.tree, is_recursive(args), args.sort_by).await;
     }
     let (mut lines, path) = (LinePrinter::new(client.context.ui), &args.tree.path);
     for name in client.children(path).await? {
@@ -69,9 +70,11 @@ pub(super) async fn ls(client: &mut ZnodeClient<'_>, args: &ListArgs) -> Result<
     lines.flush()
 }
 
-/// Whether the command prints only the names of one znode's children.
+/// Whether the command prints only the names of one znode's children, in their order.
 pub(super) fn is_one_list(args: &ListArgs) -> bool {
-    !is_recursive(args) && matches!(args.tree.output, Format::Table | Format::Name)
+    !is_recursive(args)
+        && args.sort_by.is_none()
+        && matches!(args.tree.output, Format::Table | Format::Name)
 }
 
 fn is_recursive(args: &ListArgs) -> bool {
@@ -82,12 +85,13 @@ async fn list(
     client: &mut ZnodeClient<'_>,
     args: &TreeArgs,
     is_recursive: bool,
+    sort_by: Option<SortKey>,
 ) -> Result<(), Error> {
     let ui = client.context.ui;
-    let names_suffice = matches!(args.output, Format::Table | Format::Name);
+    let prints_names = matches!(args.output, Format::Table | Format::Name);
     let options = WalkOptions {
         max_depth: if is_recursive { max_depth(args) } else { 1 },
-        names_suffice,
+        names_suffice: prints_names && sort_by.is_none_or(|it| it == SortKey::Sequence),
         ..WalkOptions::new(ui)
     };
     let (mut lines, mut znodes) = (LinePrinter::new(ui), Vec::new());
@@ -97,7 +101,7 @@ async fn list(
         &options,
         &mut |znode| match args.output {
             _ if znode.depth == 0 => Ok(()),
-            _ if names_suffice => lines.print(znode.path.as_str()),
+            _ if prints_names && sort_by.is_none() => lines.print(znode.path.as_str()),
             _ => {
                 znodes.push((znode.path, znode.stat));
                 Ok(())
@@ -105,14 +109,40 @@ async fn list(
         },
     )
     .await?;
-    lines.flush()?;
-    if !names_suffice {
+    if let Some(key) = sort_by {
+        znodes.sort_by_key(|(path, stat)| sort_value(key, path, stat.as_ref()).unwrap_or(i64::MAX));
+    }
+    if prints_names {
+        let prints_paths = is_recursive || matches!(args.output, Format::Name);
+        for (path, _) in &znodes {
+            lines.print(if prints_paths {
+                path.as_str()
+            } else {
+                path.name()
+            })?;
+        }
+        lines.flush()?;
+    } else {
         print_details(client, znodes, refusals.count, &args.output).await?;
     }
     if is_recursive {
         note_walk(ui, &args.output);
     }
     refusals.report(client).await
+}
+
+/// Returns `None` for a znode without a sequence number, or one that may not be read.
+fn sort_value(key: SortKey, path: &ZnodePath, stat: Option<&Stat>) -> Option<i64> {
+    Some(match key {
+        SortKey::Sequence => {
+            let digits = path.name().get(path.name().len().checked_sub(10)?..)?;
+            digits.parse::<u32>().ok()?.into()
+        }
+        SortKey::Created => stat?.czxid,
+        SortKey::Modified => stat?.mzxid,
+        SortKey::Size => stat?.data_length.into(),
+        SortKey::Children => stat?.num_children.into(),
+    })
 }
 
 async fn print_details(
@@ -141,7 +171,7 @@ async fn print_details(
 
 pub(super) async fn tree(client: &mut ZnodeClient<'_>, args: &TreeArgs) -> Result<(), Error> {
     if !args.output.is_human_readable() {
-        return list(client, args, true).await;
+        return list(client, args, true, None).await;
     }
     let (ui, is_wide) = (client.context.ui, matches!(args.output, Format::Wide));
     let options = WalkOptions {
