@@ -339,6 +339,9 @@ pub(super) struct WatchArgs {
     /// Watch all descendants too
     #[arg(short = 'r', short_alias = 'R', long)]
     pub(super) recursive: bool,
+    /// Read the data after each event, which may already be that of a later change
+    #[arg(long)]
+    pub(super) data: bool,
     /// Output format: json, with one object on each line
     #[arg(
         short = 'o',

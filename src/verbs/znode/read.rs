@@ -77,5 +77,5 @@ pub(super) async fn watch(client: &mut ZnodeClient<'_>, args: &WatchArgs) -> Res
             _ => event.line(),
         })?)
     };
-    follow(client, path, args.recursive, &print).await
+    follow(client, path, args.recursive, args.data, &print).await
 }

@@ -1,5 +1,7 @@
 //! One line of `znode watch`.
 
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
 use jiff::Timestamp;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -7,6 +9,7 @@ use serde::Serialize;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::ui::terminal::escape;
 use crate::view::API_VERSION;
+use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::message::watch_event::WatchEvent;
 use crate::zookeeper::message::watch_event::ZnodeChange;
 
@@ -30,6 +33,21 @@ pub(crate) struct EventView {
     path: String,
     /// The transaction of a change, in hexadecimal; null before ZooKeeper 3.9.
     zxid: Option<String>,
+    /// With --data, the znode as it was read after the event. Absent if it could no longer be read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    znode: Option<ReadData>,
+}
+
+/// A znode's data.
+#[derive(Clone, Debug, JsonSchema, Serialize)]
+#[schemars(deny_unknown_fields)]
+struct ReadData {
+    /// The data in Base64. Null is distinct from empty.
+    data: Option<String>,
+    /// The number of changes to the data.
+    version: i32,
+    #[serde(skip)]
+    text: String,
 }
 
 impl EventView {
@@ -41,6 +59,7 @@ impl EventView {
             r#type,
             path: path.to_string(),
             zxid: None,
+            znode: None,
         }
     }
 
@@ -57,12 +76,28 @@ impl EventView {
         }
     }
 
+    pub(crate) fn with_data(self, read: Option<(Option<Vec<u8>>, Stat)>) -> Self {
+        let znode = read.map(|(data, stat)| ReadData {
+            text: escape::name(&String::from_utf8_lossy(
+                data.as_deref().unwrap_or_default(),
+            )),
+            data: data.map(|it| BASE64_STANDARD.encode(it)),
+            version: stat.version,
+        });
+        Self { znode, ..self }
+    }
+
     pub(crate) fn line(&self) -> String {
+        let data = self
+            .znode
+            .as_ref()
+            .map(|it| format!("   version {}   {}", it.version, it.text));
         format!(
-            "{}   {:16}   {}\n",
+            "{}   {:16}   {}{}\n",
             self.time,
             self.r#type,
-            escape::name(&self.path)
+            escape::name(&self.path),
+            data.unwrap_or_default()
         )
     }
 }

@@ -150,6 +150,16 @@ impl<'a> ZnodeClient<'a> {
             .await
     }
 
+    /// Returns `None` if the znode is gone or cannot be read. Unlike `request`, it never opens
+    /// another session, which would lack the watches of this one.
+    pub(crate) async fn read_in_same_session(
+        &mut self,
+        path: &ZnodePath,
+    ) -> Option<(Option<Vec<u8>>, Stat)> {
+        let session = self.session.as_mut()?;
+        session.get_data_or_null(path.as_str()).await.ok()
+    }
+
     /// A znode that the session may not read exists too.
     pub(crate) async fn exists(&mut self, path: &ZnodePath) -> Result<bool, Error> {
         self.request(Action::Read, path, async |it, path| {

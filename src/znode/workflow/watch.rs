@@ -14,6 +14,7 @@ use crate::error::Kind;
 use crate::znode::view::event::EventView;
 use crate::znode::workflow::client::ZnodeClient;
 use crate::znode::workflow::errors::Action;
+use crate::zookeeper::message::watch_event::ZnodeChange;
 
 const RECONNECT_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 const RECONNECT_INTERVAL: Duration = Duration::from_secs(1);
@@ -26,6 +27,7 @@ pub(crate) async fn follow(
     client: &mut ZnodeClient<'_>,
     path: &ZnodePath,
     recursive: bool,
+    with_data: bool,
     print: &dyn Fn(EventView) -> Result<(), Error>,
 ) -> Result<(), Error> {
     let ui = client.context.ui;
@@ -46,8 +48,16 @@ pub(crate) async fn follow(
             match client.next_event().await {
                 Ok(event) => {
                     last_event = Timestamp::now();
+                    let mut view = EventView::of_change(last_event, &event);
+                    let has_data = matches!(
+                        event.change,
+                        ZnodeChange::Created | ZnodeChange::DataChanged
+                    );
+                    if with_data && has_data {
+                        view = view.with_data(client.read_in_same_session(&event.path).await);
+                    }
                     let began = Instant::now();
-                    print(EventView::of_change(last_event, &event))?;
+                    print(view)?;
                     if BLOCKED < began.elapsed() {
                         blocked_since.get_or_insert(last_event);
                     }

@@ -45,6 +45,29 @@ fn watch(flags: &str, steps: &[fn(&FakeServers)]) -> Outcome {
 }
 
 #[test]
+fn data_is_shown_while_the_znode_exists() {
+    let steps: [fn(&FakeServers); 3] = [
+        |it| it.tree(|tree| tree.add(["/a"])),
+        |it| it.tree(|tree| tree.set("/a", Some(b"new\nvalue"))),
+        |it| {
+            it.tree(|tree| {
+                tree.set("/a", Some(b"last"));
+                tree.remove("/a");
+            });
+        },
+    ];
+    let text = watch("--data", &steps).stdout;
+    let ends: Vec<&str> = text
+        .lines()
+        .map(|it| it.split_once("/a").unwrap().1)
+        .collect();
+    assert_eq!(ends[1..4], [r"   version 1   new^Jvalue", "", ""], "{text}");
+    let json = watch("--data -o json", &steps).stdout;
+    let event: Value = serde_json::from_str(json.lines().nth(1).unwrap()).unwrap();
+    assert_eq!(event["znode"]["data"], "bmV3CnZhbHVl");
+}
+
+#[test]
 fn one_line_for_each_event() {
     let outcome = watch(
         "",
