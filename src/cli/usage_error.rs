@@ -78,6 +78,20 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
             command!("kubectl zk status").purpose("for ensembles"),
         ));
     }
+    match (verb, unknown.as_str()) {
+        ("", "wait") => {
+            let wait =
+                command!("kubectl zk status NAME --wait").purpose("to wait until it is healthy");
+            return told.hint(render(wait));
+        }
+        ("", "stop" | "start") => {
+            return stop_and_start(None)
+                .map(render)
+                .into_iter()
+                .fold(told, Error::hint);
+        }
+        _ => {}
+    }
     if is_member_for_name(error) {
         told = told.hint(format!(
             "{verb} takes the name of an ensemble, not of its pod or StatefulSet"
@@ -300,6 +314,13 @@ fn other_flag_hint(
         "--storage-class" => {
             command!("kubectl zk update NAME --storage-class CLASS --replace-disks")
                 .purpose("to change it")
+        }
+        // The verb `create` has this flag, so this is `znode create`.
+        "--ephemeral" if verb.get_name() == "create" => {
+            return Some("an ephemeral znode would end with this command's session; --ttl and --container let ZooKeeper delete a znode later".to_owned());
+        }
+        "-f" | "--filename" if ["create", "update"].contains(&verb.get_name()) => {
+            command!("kubectl zk apply -f FILE").purpose("for an ensemble file")
         }
         "--ephemeral" | "--run-as-user" => return Some(IMMUTABLE_HINT.to_owned()),
         _ => return None,

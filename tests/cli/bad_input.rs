@@ -6,6 +6,7 @@ mod key_values;
 mod kubeconfigs;
 mod names;
 mod numbers;
+mod other_tools;
 mod output;
 mod unknown_commands;
 
