@@ -320,7 +320,7 @@ impl fmt::Display for Step {
                     "reconfigure: list server {server} with the address of its Service"
                 )
             }
-            Self::Barrier { .. } => f.write_str("commit a write under the new member list"),
+            Self::Barrier { .. } => f.write_str("check that the servers accept writes"),
             Self::Stop { servers: ids } => write!(f, "stop {}", named(ids)),
             Self::Mark { servers: ids } => write!(f, "mark {} for a restart", named(ids)),
             Self::Restart {

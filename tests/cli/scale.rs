@@ -46,7 +46,7 @@ async fn up() {
     (2 of 5) set the disruption budget: 4 of 5 servers must be there
     (3 of 5) start servers 4 and 5 without a vote
     (4 of 5) reconfigure: servers 4 and 5 vote
-    (5 of 5) commit a write under the new member list
+    (5 of 5) check that the servers accept writes
     ensemble/zk scaled: 5 voters
     ");
     insta::assert_snapshot!(crate::fake::without_hash(&world.api.changes()), @r"
@@ -103,13 +103,13 @@ async fn down() {
     planned steps:
       set the goal: 3 voters
       reconfigure: servers 4 and 5 leave
-      commit a write under the new member list
+      check that the servers accept writes
       stop servers 4 and 5 (deletes statefulset.apps/zk-server-4, statefulset.apps/zk-server-5)
       remove the Services of 4 and 5 (deletes service/zk-peer-4, service/zk-election-4, service/zk-peer-5, service/zk-election-5)
       set the disruption budget: 2 of 3 servers must be there
     (1 of 6) set the goal: 3 voters
     (2 of 6) reconfigure: servers 4 and 5 leave
-    (3 of 6) commit a write under the new member list
+    (3 of 6) check that the servers accept writes
     (4 of 6) stop servers 4 and 5
     (5 of 6) remove the Services of 4 and 5
     (6 of 6) set the disruption budget: 2 of 3 servers must be there
@@ -183,7 +183,7 @@ async fn dry_run() {
     set the disruption budget: 5 of 6 servers must be there
     start servers 4, 5 and 6 without a vote
     reconfigure: servers 4 and 5 vote, server 6 observes
-    commit a write under the new member list
+    check that the servers accept writes
     --- stderr
     ensemble/zk scaled (dry run)
     ");
@@ -244,7 +244,7 @@ async fn created_with_observers() {
     --- stderr
     ensemble/zk: 19 objects created
     (1 of 2) reconfigure: server 4 observes
-    (2 of 2) commit a write under the new member list
+    (2 of 2) check that the servers accept writes
     the NetworkPolicy admits only the pods of namespace default, if the cluster enforces it
     ");
 }

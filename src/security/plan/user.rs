@@ -50,7 +50,7 @@ pub(crate) enum UserStep {
     GrantPath,
     #[error("add the password to every ACL that has the one it replaced")]
     AdmitPassword,
-    #[error("record which password the ACLs have")]
+    #[error("note that the password is in use")]
     RecordPassword,
     #[error("store the next password beside the current one")]
     StageNext,

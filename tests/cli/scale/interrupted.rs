@@ -62,7 +62,7 @@ async fn the_answer_to_a_reconfiguration_is_lost() {
     (3 of 5) start servers 4 and 5 without a vote
     (4 of 5) reconfigure: servers 4 and 5 vote
       looking again: server 1: the connection to the server was lost during reconfig
-    (5 of 5) commit a write under the new member list
+    (5 of 5) check that the servers accept writes
     ensemble/zk scaled: 5 voters
     ");
     assert_eq!(reconfigurations(&world), 1);
@@ -85,7 +85,7 @@ async fn refused_reconfigurations_are_retried_or_explained() {
       looking again: server 1: the server answered ReconfigInProgress (-14): another reconfiguration is under way
       looking again: server 1: the server answered NewConfigNoQuorum (-13): no majority of the new voters is connected and in sync with the leader
       looking again: server 1: the server answered BadVersion (-103): the version is not the expected one: it was changed in the meantime
-    (5 of 5) commit a write under the new member list
+    (5 of 5) check that the servers accept writes
     ensemble/zk scaled: 5 voters
     ");
     // One server does not know a new password, and the next one does.

@@ -93,7 +93,7 @@ async fn scaling_down_needs_confirmation() {
     planned steps:
       set the goal: 1 voter
       reconfigure: servers 2 and 3 leave
-      commit a write under the new member list
+      check that the servers accept writes
       stop servers 2 and 3 (deletes statefulset.apps/zk-server-2, statefulset.apps/zk-server-3)
       remove the Services of 2 and 3 (deletes service/zk-peer-2, service/zk-election-2, service/zk-peer-3, service/zk-election-3)
       set the disruption budget: 0 of 1 servers must be there
@@ -106,7 +106,7 @@ async fn scaling_down_needs_confirmation() {
     planned steps:
       set the goal: 1 voter
       reconfigure: servers 2 and 3 leave
-      commit a write under the new member list
+      check that the servers accept writes
       stop servers 2 and 3 (deletes statefulset.apps/zk-server-2, statefulset.apps/zk-server-3)
       remove the Services of 2 and 3 and the disks of 2 and 3 (deletes service/zk-peer-2, service/zk-election-2,
       service/zk-peer-3, service/zk-election-3, persistentvolumeclaim/data-zk-server-2-0,

@@ -139,7 +139,7 @@ impl TopItem {
         let count = |it: Option<u64>| number(it.map(|it| it as f64), &|it| it.to_string());
         let decimal = |it: f64| format!("{it:.*}", usize::from(it < 100.0));
         let milliseconds = |it: Option<f64>| number(it, &|it| decimal(it) + "ms");
-        let bytes = |it: f64| number(Some(it), &|it| units::bytes(it.round() as u64));
+        let bytes = |it: f64| number(Some(it), &|it| units::bytes(it.round() as u64) + "B");
         match self {
             Self::Server(it) => {
                 let limit = it

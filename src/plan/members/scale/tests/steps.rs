@@ -50,7 +50,7 @@ fn plan(from: Goal, leader: ServerId, to: Goal, steps: &[&str]) {
     assert_eq!(told, steps);
 }
 
-const BARRIER: &str = "commit a write under the new member list";
+const BARRIER: &str = "check that the servers accept writes";
 
 #[test]
 fn new_servers_join_in_one_reconfiguration() {
