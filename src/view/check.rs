@@ -200,7 +200,8 @@ fn folded(checks: &[CheckedView], is_brief: bool, look: TextOptions) -> String {
     };
     let mut parts: Vec<String> = vec![summary.collect()];
     for group in others {
-        let lines: String = group.iter().filter_map(once).collect();
+        let problems = group.iter().filter(|it| !passed(it));
+        let lines: String = problems.filter_map(once).collect();
         parts.push(format!("{}\n{lines}", group[0].group));
     }
     if is_brief {
