@@ -273,13 +273,18 @@ impl Ui {
     ///
     /// This blocks, so call it before installing signal handlers.
     pub(crate) fn confirm(&self, question: &str) -> Result<bool, PromptError> {
-        if self.options.yes || self.assumes_yes.load(Ordering::Relaxed) {
+        if self.has_consent() {
             return Ok(true);
         }
         let answer = self
             .prompt(&format!("{question} (y/N):"))?
             .ok_or(PromptError::NotATerminal)?;
         Ok(matches!(answer.to_lowercase().as_str(), "y" | "yes"))
+    }
+
+    /// Whether `confirm` agrees without asking, so that nobody would read what precedes its question.
+    pub(crate) fn has_consent(&self) -> bool {
+        self.options.yes || self.assumes_yes.load(Ordering::Relaxed)
     }
 
     /// Prompts for a line of text. Returns `None` without a terminal, or with `--yes`.

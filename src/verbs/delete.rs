@@ -380,6 +380,9 @@ fn confirm(
     going: &[OwnedObject],
     staying: &[OwnedObject],
 ) -> Result<(), Error> {
+    if context.ui.has_consent() {
+        return Ok(());
+    }
     context.ui.status("to be deleted:");
     list(context, going);
     if !staying.is_empty() {

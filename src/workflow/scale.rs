@@ -366,6 +366,9 @@ fn confirm(
     seen: &Observed,
     steps: &[Step],
 ) -> Result<(), Error> {
+    if context.ui.has_consent() {
+        return Ok(());
+    }
     context.ui.status("planned steps:");
     for step in steps {
         context.ui.status(&format!("  {}", step.describe(seen)));
