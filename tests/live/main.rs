@@ -64,6 +64,7 @@ mod move_disks;
 mod outdated_disk;
 mod outside_edits;
 mod pauses;
+mod port_forward;
 mod production;
 mod rbac;
 mod recreated_services;

@@ -54,6 +54,24 @@ impl<'a> LibraryWriters<'a> {
         writers
     }
 
+    /// Starts the writers on this machine, outside the cluster's network.
+    pub(crate) fn local(namespace: &'a Namespace, string: &str) -> Self {
+        let start = |program: &str, kinds| {
+            let client = testbed::admin(testbed::clients().0.join(program).to_str().unwrap());
+            Process::start(&client, "write", kinds, string, None)
+        };
+        let mut writers = Self {
+            namespace,
+            processes: vec![
+                start("client", &["zookeeper", "curator"]),
+                start("kazoo-writer", &["kazoo"]),
+            ],
+            acknowledged: BTreeSet::new(),
+        };
+        writers.await_writes();
+        writers
+    }
+
     /// Like `outlasting`, with both Curator 5.1 and the newest release.
     #[track_caller]
     pub(crate) fn both_curators(
