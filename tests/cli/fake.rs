@@ -249,7 +249,7 @@ impl fmt::Display for Outcome {
         writeln!(
             f,
             "exit {}\n--- stdout\n{stdout}--- stderr\n{stderr}",
-            *exit.code()
+            exit.code()
         )
     }
 }
