@@ -11,7 +11,6 @@ use crate::engine::observation_for_reports::Depth;
 use crate::engine::observation_for_reports::observe_and_share;
 use crate::engine::server_log::down_server_warnings;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::fail_on::ExitCodeFlags;
