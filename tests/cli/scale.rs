@@ -100,13 +100,6 @@ async fn down() {
 
     info: the disks of servers 4 and 5, which were removed, are kept for when they return
     --- stderr
-    planned steps:
-      set the goal: 3 voters
-      reconfigure: servers 4 and 5 leave
-      check that the servers accept writes
-      stop servers 4 and 5 (deletes statefulset.apps/zk-server-4, statefulset.apps/zk-server-5)
-      remove the Services of 4 and 5 (deletes service/zk-peer-4, service/zk-election-4, service/zk-peer-5, service/zk-election-5)
-      set the disruption budget: 2 of 3 servers must be there
     (1 of 6) set the goal: 3 voters
     (2 of 6) reconfigure: servers 4 and 5 leave
     (3 of 6) check that the servers accept writes

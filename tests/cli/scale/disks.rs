@@ -8,13 +8,6 @@ async fn down_with_the_disks() {
     let world = ensemble(3, 0).await;
     let outcome = scaled(&world, "--replicas 1 --delete-data").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r"
-    planned steps:
-      set the goal: 1 voter
-      reconfigure: servers 2 and 3 leave
-      check that the servers accept writes
-      stop servers 2 and 3 (deletes statefulset.apps/zk-server-2, statefulset.apps/zk-server-3)
-      remove the Services of 2 and 3 and the disks of 2 and 3 (deletes service/zk-peer-2, service/zk-election-2, service/zk-peer-3, service/zk-election-3, persistentvolumeclaim/data-zk-server-2-0, persistentvolumeclaim/data-zk-server-3-0)
-      set the disruption budget: 0 of 1 servers must be there
     (1 of 6) set the goal: 1 voter
     (2 of 6) reconfigure: servers 2 and 3 leave
     (3 of 6) check that the servers accept writes
