@@ -62,7 +62,7 @@ async fn a_voter_is_down() {
         let world = scaling(from, to).await;
         world.servers.set_behaviour(2, Behaviour::Refuses);
         let back = world.zk(&format!("scale zk --replicas {from}")).await;
-        assert!(back.succeeded().stderr.contains("commit a write"), "{back}");
+        assert!(back.succeeded().stderr.contains("accept writes"), "{back}");
         assert_eq!(count(&world, "statefulsets/"), usize::from(from));
         assert_eq!(count(&world, "persistent"), usize::from(from.max(to)));
         let found = findings(&world, "status zk").await.join("\n");
