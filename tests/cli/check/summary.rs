@@ -28,8 +28,9 @@ async fn groups_that_passed_take_one_line_each() {
 
     92 ok, 1 info, 7 unknown, 6 skipped; -o wide lists them all
     ");
-    // A group that did not pass entirely has its measurements, unless a server is down.
-    assert!(said.stdout.contains("requests; limit 500)"), "{said}");
+    assert!(!said.stdout.contains("\n  ok "), "{said}");
+    let wide = world.zk("check zk -o wide").await;
+    assert!(wide.stdout.contains("requests; limit 500)"), "{wide}");
     world.servers.set_behaviour(3, Behaviour::Refuses);
     let said = world.zk("check zk").await;
     assert!(!said.stdout.contains("\n  ok "), "{said}");
