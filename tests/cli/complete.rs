@@ -62,6 +62,7 @@ async fn verbs() {
     user	Manage the logins of an ensemble's clients
     delete	Delete an ensemble
     connection-string	Print the connection string for clients
+    port-forward	Give an ensemble an address on this machine
     rbac	Print the Role that verbs need
     version	Print the versions of the plugin and of the API server
     completion	Set up tab completion for `kubectl zk`

@@ -75,6 +75,7 @@ fn of_the_plugin() {
       logs                Print the logs of all servers
       top                 Show the current load
       connection-string   Print the connection string for clients
+      port-forward        Give an ensemble an address on this machine
       exec                Send four-letter words to the servers
       znode               Read and change znodes
       report              Collect diagnostics for troubleshooting
