@@ -302,6 +302,8 @@ fn of_delete() {
     Options:
           --delete-data                     Also delete the disks and the identity: the data is lost
                                             permanently
+          --ignore-not-found                Succeed if the ensemble does not exist, or is already
+                                            deleted
           --dry-run[=<none|client|server>]  Only show what would be deleted: client (the default without
                                             a value) only reads, server validates it on the API server
                                             [possible values: none, client, server]
