@@ -13,10 +13,10 @@ fn of_connection_string() {
     which is reachable inside the cluster and does not change when servers are added or removed. If the
     ensemble has TLS, it names the TLS port.
 
-    Usage: kubectl zk connection-string [OPTIONS] <NAME>
+    Usage: kubectl zk connection-string [OPTIONS] [NAME]
 
     Arguments:
-      <NAME>  Name of the ensemble
+      [NAME]  Name of the ensemble [default: the only one in the namespace]
 
     Options:
           --servers        List every server by its own address: the members of the committed
