@@ -1,5 +1,6 @@
 //! Keeps sessions and backups away from the servers of a stale leader.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -25,6 +26,9 @@ use crate::zookeeper::four_letter::word::Word;
 
 /// The time to wait for the other servers once one has answered.
 const GRACE: Duration = Duration::from_secs(1);
+
+/// The time to wait for the other servers once a follower or an observer has answered.
+const CHOICE_GRACE: Duration = Duration::from_millis(200);
 
 /// Returns the servers to avoid, and fails if two lead and neither is known to be stale. Asks the
 /// ready servers for their modes, unless `seen` has those.
@@ -96,4 +100,24 @@ pub(crate) async fn mode_of(context: &Context<'_>, pod: &Pod) -> Option<Mode> {
     let stream = Access::new(&*dial, pod, deadline).client().await.ok()?;
     let response = query_word(stream, Word::Srvr, deadline).await.ok()?;
     Srvr::parse(&String::from_utf8_lossy(&response)).mode
+}
+
+/// Returns the modes of the servers that answer quickly, so that a hung one delays no session.
+pub(crate) async fn modes(
+    context: &Context<'_>,
+    servers: &[(ServerId, &Pod)],
+) -> BTreeMap<ServerId, Mode> {
+    let deadline = context.cluster.deadline();
+    let mut probes: FuturesUnordered<_> = servers
+        .iter()
+        .map(async |(id, pod)| Some((*id, mode_of(context, pod).await?)))
+        .collect();
+    let (mut modes, mut until) = (BTreeMap::new(), Instant::now() + deadline);
+    while let Ok(Some(answer)) = tokio::time::timeout_at(until, probes.next()).await {
+        if let Some((_, Mode::Follower | Mode::Observer)) = answer {
+            until = until.min(Instant::now() + CHOICE_GRACE);
+        }
+        modes.extend(answer);
+    }
+    modes
 }

@@ -1,15 +1,10 @@
 //! Orders the servers for a session, so that long listings spare the leader.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
-
-use futures::StreamExt as _;
-use futures::stream::FuturesUnordered;
-use tokio::time::Instant;
 
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::servers_with_pods;
-use crate::engine::stale_servers::mode_of;
+use crate::engine::stale_servers::modes;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -17,9 +12,6 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::external_and_standalone::describe_standalone;
 use crate::error::Error;
 use crate::error::Kind;
-
-/// The time to wait for an observer once another suitable server has answered.
-const GRACE: Duration = Duration::from_millis(200);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Workload {
@@ -84,20 +76,4 @@ pub(super) async fn mode_of_first(
         .values()
         .all(|it| *it != Mode::Standalone)
         .then_some(*mode)
-}
-
-async fn modes(context: &Context<'_>, servers: &[(ServerId, &Pod)]) -> BTreeMap<ServerId, Mode> {
-    let deadline = context.cluster.deadline();
-    let mut probes: FuturesUnordered<_> = servers
-        .iter()
-        .map(async |(id, pod)| Some((*id, mode_of(context, pod).await?)))
-        .collect();
-    let (mut modes, mut until) = (BTreeMap::new(), Instant::now() + deadline);
-    while let Ok(Some(answer)) = tokio::time::timeout_at(until, probes.next()).await {
-        if let Some((_, Mode::Follower | Mode::Observer)) = answer {
-            until = until.min(Instant::now() + GRACE);
-        }
-        modes.extend(answer);
-    }
-    modes
 }

@@ -71,7 +71,11 @@ async fn verdicts(original: &str, scripts: &[&str]) -> String {
                 scratch.path("out").display()
             ))
             .await;
-        assert_eq!(i32::from(restored.exit.code()), code, "{script}: {restored}");
+        assert_eq!(
+            i32::from(restored.exit.code()),
+            code,
+            "{script}: {restored}"
+        );
         assert!(code == 0 || world.api.log().is_empty(), "{script}");
     }
     all
