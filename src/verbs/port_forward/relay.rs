@@ -23,6 +23,8 @@ use crate::engine::stale_servers;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::Pod;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -86,40 +88,54 @@ impl Relay<'_> {
         }
     }
 
-    /// Opens a stream to the first server that serves, beginning at the one whose turn it is. All
-    /// connections arrive from its loopback address, so they share its `maxClientCnxns`.
+    /// Opens a stream to the serving server whose turn it is. All connections arrive from its loopback
+    /// address, so they share its `maxClientCnxns`.
     pub(super) async fn connect(
         &self,
         seen: &Observed,
         turn: usize,
     ) -> Result<Box<dyn Stream>, Error> {
         let (context, name) = (self.context, self.name);
-        let stale = stale_servers::find(context, seen).await?;
-        let members = seen.members.values().filter(|it| !stale.contains(&it.id));
-        let mut pods: Vec<_> = members.filter_map(|it| it.pod.as_ref()).collect();
-        let first = turn.checked_rem(pods.len()).unwrap_or_default();
-        pods.rotate_left(first);
-        // A hung server costs the whole timeout, and one that is stopping another connection.
-        pods.sort_by_key(|it| (it.deleting, !it.ready));
         let dial = context.cluster.dial(&seen.namespace);
-        for pod in pods {
+        let access = |pod| {
             let plain = Access::new(&*dial, pod, context.cluster.deadline());
-            let Some(server) = (if self.uses_tls {
-                plain.at_tls_port()
+            let server = if self.uses_tls {
+                plain.at_tls_port()?
             } else {
-                Some(plain)
-            }) else {
-                continue;
+                plain
             };
-            let server = server.with_tls(None);
-            match futures::join!(stale_servers::mode_of(context, pod), server.client()) {
-                (_, Err(ref why @ Unreachable::Forbidden(ref denied))) => {
-                    let text = format!("cannot reach pod {}: {why}", pod.name);
-                    return Err(Error::new(Kind::Cluster, text).lacking(denied));
-                }
-                (Some(mode), Ok(stream)) if mode != Mode::ReadOnly => return Ok(stream),
-                _ => {}
+            Some(server.with_tls(None))
+        };
+        let members = seen.members.values();
+        let pods: Vec<(ServerId, &Pod)> = members
+            .filter_map(|it| Some((it.id, it.pod.as_ref()?)))
+            .collect();
+        let mut serving = stale_servers::modes(context, &pods).await;
+        serving.retain(|_, mode| *mode != Mode::ReadOnly);
+        if 1 < serving.values().filter(|it| **it == Mode::Leader).count() {
+            let stale = stale_servers::observe(context, seen).await?;
+            serving.retain(|id, _| !stale.contains(id));
+        }
+        let mut choices: Vec<&Pod> = pods
+            .iter()
+            .filter(|it| serving.contains_key(&it.0))
+            .map(|it| it.1)
+            .collect();
+        let first = turn.checked_rem(choices.len()).unwrap_or_default();
+        choices.rotate_left(first);
+        // A server that is stopping would cost the client another connection.
+        choices.sort_by_key(|it| it.deleting);
+        for server in choices.into_iter().filter_map(access) {
+            if let Ok(stream) = server.client().await {
+                return Ok(stream);
             }
+        }
+        // The probes do not tell a missing permission from a server that is down.
+        if let Some(server) = pods.iter().find_map(|it| access(it.1))
+            && let Err(ref why @ Unreachable::Forbidden(ref denied)) = server.client().await
+        {
+            let text = format!("cannot reach the servers: {why}");
+            return Err(Error::new(Kind::Cluster, text).lacking(denied));
         }
         let text = format!("no server of ensemble {name} serves clients");
         Err(Error::new(Kind::Cluster, text).hint(command!("kubectl zk status {}", name)))
