@@ -15,7 +15,9 @@ use tokio::net::TcpListener;
 
 use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::engine::Context;
+use crate::engine::client_session::refuse_standalone;
 use crate::engine::ensemble_lookup::not_found_for_verb;
+use crate::engine::member_lookup;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
@@ -59,7 +61,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// Give an ensemble an address on this machine
 ///
 /// Each connection goes to a server that serves at that moment, so clients keep their sessions
-/// through restarts and scales. If the ensemble has TLS, the address leads to the TLS port.
+/// through restarts and scales. If the ensemble has --tls, the address leads to the TLS port.
 #[derive(Args, Debug)]
 pub(crate) struct PortForwardArgs {
     /// Name of the ensemble [default: the only one in the namespace]
@@ -78,7 +80,11 @@ pub(crate) struct PortForwardArgs {
 /// # Errors
 /// The port is in use, no server serves at the start, or the command cannot be started.
 pub(crate) async fn run(context: &Context<'_>, args: PortForwardArgs) -> Result<Exit, Error> {
-    let (ui, name, port) = (context.ui, &args.name, args.port.unwrap_or_default());
+    let (ui, mut name, mut port) = (context.ui, args.name, args.port);
+    if let (None, Ok(number)) = (port, name.as_str().parse()) {
+        (name, port) = (member_lookup::sole_ensemble(context).await?, Some(number));
+    }
+    let (name, port) = (&name, port.unwrap_or_default());
     let (listener, address) = listen(port).await.map_err(|why| {
         Error::new(Kind::Internal, format!("cannot listen on port {port}"))
             .caused_by(why)
@@ -87,22 +93,28 @@ pub(crate) async fn run(context: &Context<'_>, args: PortForwardArgs) -> Result<
     let Some(seen) = observe_pods(context.cluster, name).await? else {
         return Err(not_found_for_verb(context, name, VERB.needs).await);
     };
-    let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
+    refuse_standalone(context, &seen, "forward to").await?;
+    let pods = || seen.members.values().filter_map(|it| it.pod.as_ref());
+    let has_only_tls = pods().any(|it| it.tls.is_some());
+    if args.plaintext && has_only_tls {
+        let text = format!("the servers of ensemble {name} answer only with TLS");
+        return Err(Error::new(Kind::Refused, text).hint("omit --plaintext"));
+    }
     let relay = Relay {
         context,
         name,
-        uses_tls: !args.plaintext && pods.all(|it| it.security.tls.is_on()),
+        uses_tls: !args.plaintext && pods().any(|it| it.security.tls.is_on()),
     };
     drop(relay.connect(&seen, 0).await?);
     context.print_api_warnings();
     ui.skip_repeated_warnings();
-    let port = if relay.uses_tls {
-        "TLS port"
+    let kind = if relay.uses_tls || has_only_tls {
+        "TLS"
     } else {
-        "servers"
+        "plaintext"
     };
     ui.status(&format!(
-        "forwarding from {address} to the {port} of ensemble {name}"
+        "forwarding from {address} to the {kind} port of ensemble {name}"
     ));
     let work = async {
         if let [program, arguments @ ..] = &args.command[..] {

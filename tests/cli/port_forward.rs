@@ -112,6 +112,11 @@ async fn the_command_is_not_run_if_it_could_not_connect() {
         "cannot listen on port",
     )
     .await;
+    fails(
+        format!("port-forward {port} {touch}"),
+        "cannot listen on port",
+    )
+    .await;
     fails("port-forward zk -- /absent".into(), "cannot run /absent").await;
     (1..=3).for_each(|id| world.servers.set_behaviour(id, Behaviour::Refuses));
     fails(
