@@ -37,6 +37,7 @@ pub(super) async fn run(
 }
 
 /// The plugin outlives every signal that it passes on, so that the command can close its sessions.
+/// SIGHUP is left alone, because a handler would undo `nohup` for the command.
 #[cfg(unix)]
 async fn supervise(mut command: Command) -> io::Result<ExitStatus> {
     use futures::StreamExt as _;
@@ -45,20 +46,21 @@ async fn supervise(mut command: Command) -> io::Result<ExitStatus> {
     use tokio::signal::unix::SignalKind;
 
     let mut signals = futures::stream::SelectAll::new();
-    for signal in [Signal::HUP, Signal::INT, Signal::QUIT, Signal::TERM] {
+    for signal in [Signal::INT, Signal::QUIT, Signal::TERM] {
         let mut listener = tokio::signal::unix::signal(SignalKind::from_raw(signal.as_raw()))?;
         let arrivals = futures::stream::poll_fn(move |it| listener.poll_recv(it));
         signals.push(arrivals.map(move |()| signal).boxed());
     }
-    let mut child = command.spawn()?;
+    let (mut child, mut is_first) = (command.spawn()?, true);
     loop {
         tokio::select! {
             status = child.wait() => return status,
             Some(signal) = signals.next() => {
-                // The terminal sends these to the command too, and a second one may abort its clean-up.
+                // The terminal sends these to the command too, and a copy may abort its clean-up. A
+                // repeated one is passed on, because a script in the foreground may have sent it.
                 let is_typed = [Signal::INT, Signal::QUIT].contains(&signal) && is_in_foreground();
                 let pid = child.id().and_then(|it| Pid::from_raw(it.try_into().ok()?));
-                if let Some(pid) = pid.filter(|_| !is_typed) {
+                if let Some(pid) = pid.filter(|_| !(is_typed && std::mem::take(&mut is_first))) {
                     // The command may just have ended.
                     let _ = rustix::process::kill_process(pid, signal);
                 }
