@@ -351,6 +351,7 @@ async fn nothing_to_delete(
         let other = observe_third_party(context.cluster, name, ProbeOptions::default());
         return match other.await {
             Ok(Some(seen)) => unmanaged_error::change_error(&seen, "delete"),
+            Err(fault) if !fault.is_forbidden() => fault.into(),
             _ => not_found(context, name).await,
         };
     }
