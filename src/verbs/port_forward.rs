@@ -93,7 +93,7 @@ pub(crate) async fn run(context: &Context<'_>, args: PortForwardArgs) -> Result<
     let Some(seen) = observe_pods(context.cluster, name).await? else {
         return Err(not_found_for_verb(context, name, VERB.needs).await);
     };
-    refuse_standalone(context, &seen, "forward to").await?;
+    refuse_standalone(context, &seen, "forward connections").await?;
     let pods = || seen.members.values().filter_map(|it| it.pod.as_ref());
     let has_only_tls = pods().any(|it| it.tls.is_some());
     if args.plaintext && has_only_tls {
