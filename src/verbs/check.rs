@@ -54,7 +54,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
     formats: &["wide", "json", "yaml", "jsonpath=", "custom-columns="],
 };
 
-/// Check an ensemble: show every check, passed or failed
+/// Check an ensemble, and show the checks that have not passed
 ///
 /// Covers more than `status`: disks, open files, slow writes, elections, and risky settings. A
 /// group whose checks are all ok or skipped is shown as one line, unless you add -o wide.

@@ -175,7 +175,7 @@ fn section(group: &[CheckedView], look: TextOptions) -> String {
     format!("\n{}\n{lines}", group[0].group)
 }
 
-/// Renders one line for each group that is entirely ok or skipped, then the other groups in full. If
+/// Renders one line for each group that is entirely ok or skipped, then the problems of the others. If
 /// `is_brief`, every group takes one line, and only findings and unknown results follow.
 fn folded(checks: &[CheckedView], is_brief: bool, look: TextOptions) -> String {
     let passed = |it: &CheckedView| matches!(it.result, CheckResult::Ok | CheckResult::Skipped);
