@@ -37,6 +37,9 @@ const VERB_SYNONYMS: [(&str, &str); 4] = [
     ("upgrade", "update"),
 ];
 
+const EPHEMERAL_ZNODE_HINT: &str = "an ephemeral znode would end with this command's session; \
+    --ttl and --container let ZooKeeper delete a znode later";
+
 const IMMUTABLE_HINT: &str =
     "it is fixed at creation: create another ensemble under a different name";
 
@@ -78,29 +81,11 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
             command!("kubectl zk status").purpose("for ensembles"),
         ));
     }
-    match (verb, unknown.as_str()) {
-        ("", "wait") => {
-            let wait =
-                command!("kubectl zk status NAME --wait").purpose("to wait until it is healthy");
-            return told.hint(render(wait));
-        }
-        ("", "stop" | "start") => {
-            return stop_and_start(None)
-                .map(render)
-                .into_iter()
-                .fold(told, Error::hint);
-        }
-        _ => {}
+    if let Some(commands) = for_missing_verb(&unknown).filter(|_| verb.is_empty()) {
+        return commands.into_iter().map(render).fold(told, Error::hint);
     }
     if is_member_for_name(error) {
-        told = told.hint(format!(
-            "{verb} takes the name of an ensemble, not of its pod or StatefulSet"
-        ));
-        if matches!(verb, "restart" | "replace") {
-            told = told.hint(render(
-                command!("kubectl zk {} NAME --id N", verb).purpose("for one server"),
-            ));
-        }
+        told = with_member_hints(told, verb, render);
     }
     if verb == "scale"
         && argument_name(&context_value(error, ContextKind::InvalidArg)) == "--replicas"
@@ -291,6 +276,29 @@ fn missing(arguments: &[String]) -> String {
     }
 }
 
+/// Returns the commands that do the job of a verb which other tools have.
+fn for_missing_verb(typed: &str) -> Option<Vec<Suggestion>> {
+    match typed {
+        "wait" => Some(vec![
+            command!("kubectl zk status NAME --wait").purpose("to wait until it is healthy"),
+        ]),
+        "stop" | "start" => Some(stop_and_start(None).into()),
+        _ => None,
+    }
+}
+
+fn with_member_hints(error: Error, verb: &str, render: impl Fn(Suggestion) -> String) -> Error {
+    let error = error.hint(format!(
+        "{verb} takes the name of an ensemble, not of its pod or StatefulSet"
+    ));
+    if !matches!(verb, "restart" | "replace") {
+        return error;
+    }
+    error.hint(render(
+        command!("kubectl zk {} NAME --id N", verb).purpose("for one server"),
+    ))
+}
+
 /// Returns the hint for an unknown flag that belongs to another tool or another verb.
 fn other_flag_hint(
     error: &clap::Error,
@@ -317,7 +325,7 @@ fn other_flag_hint(
         }
         // The verb `create` has this flag, so this is `znode create`.
         "--ephemeral" if verb.get_name() == "create" => {
-            return Some("an ephemeral znode would end with this command's session; --ttl and --container let ZooKeeper delete a znode later".to_owned());
+            return Some(EPHEMERAL_ZNODE_HINT.to_owned());
         }
         "-f" | "--filename" if ["create", "update"].contains(&verb.get_name()) => {
             command!("kubectl zk apply -f FILE").purpose("for an ensemble file")
