@@ -81,7 +81,7 @@ async fn a_connection_waits_for_an_election() {
         (1..=3).for_each(|id| {
             world
                 .servers
-                .set_behaviour(id, Behaviour::Electing(usize::MAX))
+                .set_behaviour(id, Behaviour::Electing(usize::MAX));
         });
         let elect = async {
             tokio::time::sleep(Duration::from_millis(400)).await;
