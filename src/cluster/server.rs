@@ -6,6 +6,7 @@ pub(crate) mod admin_report;
 pub(crate) mod client_limit_diagnosis;
 pub(crate) mod dial;
 pub(crate) mod disk_usage_and_cleanup;
+pub(crate) mod local_port;
 pub(crate) mod logins;
 pub(crate) mod multiplexing_support;
 pub(crate) mod port_forward;

@@ -1,19 +1,16 @@
 //! `port-forward`: gives an ensemble an address on this machine, which outlasts its pods.
-//! It has the flags and the listener. `relay` chooses a server for each connection, and `command`
+//! It has the flags. `relay` chooses a server for each connection, and `command`
 //! runs the user's command with `ZOOKEEPER` set.
 
 mod command;
 mod relay;
 
 use std::ffi::OsString;
-use std::io;
-use std::net::Ipv4Addr;
-use std::net::SocketAddr;
 
 use clap::Args;
-use tokio::net::TcpListener;
 
 use crate::cluster::observe::minimal_pod_observation::observe_pods;
+use crate::cluster::server::local_port::LocalPort;
 use crate::engine::Context;
 use crate::engine::client_session::refuse_standalone;
 use crate::engine::ensemble_lookup::not_found_for_verb;
@@ -43,7 +40,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "Listen on a free port, and print the address",
             "port-forward zk",
         ),
-        ("Listen on port 12181", "port-forward zk 12181"),
+        ("Listen on port 9000", "port-forward zk 9000"),
         (
             "Run tests that find the address in $ZOOKEEPER",
             "port-forward zk -- make test",
@@ -85,7 +82,7 @@ pub(crate) async fn run(context: &Context<'_>, args: PortForwardArgs) -> Result<
         (name, port) = (member_lookup::sole_ensemble(context).await?, Some(number));
     }
     let (name, port) = (&name, port.unwrap_or_default());
-    let (listener, address) = listen(port).await.map_err(|why| {
+    let listener = LocalPort::listen(port).await.map_err(|why| {
         Error::new(Kind::Internal, format!("cannot listen on port {port}"))
             .caused_by(why)
             .hint(command!("kubectl zk port-forward {}", name).purpose("for a free port"))
@@ -108,6 +105,7 @@ pub(crate) async fn run(context: &Context<'_>, args: PortForwardArgs) -> Result<
     drop(relay.connect(&seen, 0).await?);
     context.print_api_warnings();
     ui.skip_repeated_warnings();
+    let address = listener.address;
     let kind = if relay.uses_tls || has_only_tls {
         "TLS"
     } else {
@@ -128,10 +126,4 @@ pub(crate) async fn run(context: &Context<'_>, args: PortForwardArgs) -> Result<
         result = work => result,
         never = relay.serve(listener) => match never {},
     }
-}
-
-async fn listen(port: u16) -> io::Result<(TcpListener, SocketAddr)> {
-    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await?;
-    let address = listener.local_addr()?;
-    Ok((listener, address))
 }

@@ -1,20 +1,18 @@
 //! Carries each local connection to a server that serves, taking the servers in turn.
-//! It holds how long a connection waits for an election, and for the answer to its last request.
+//! It holds how long a connection waits for an election.
 
 use std::convert::Infallible;
 use std::time::Duration;
 
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
-use tokio::io::BufReader;
-use tokio::io::copy_buf;
-use tokio::net::TcpListener;
-use tokio::net::TcpStream;
 use tokio::time::Instant;
 use tokio::time::sleep;
 
 use crate::cluster::observe::minimal_pod_observation::observe_pods;
 use crate::cluster::server::access::Access;
+use crate::cluster::server::local_port::LocalClient;
+use crate::cluster::server::local_port::LocalPort;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
 use crate::engine::Context;
@@ -35,12 +33,6 @@ const ELECTION_TIMEOUT: Duration = Duration::from_secs(10);
 
 const RETRY_INTERVAL: Duration = Duration::from_millis(250);
 
-/// How long a client that has finished sending, such as `nc`, can still get its answer. A
-/// port-forward cannot be closed in only one direction.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
-
-const BUFFER_SIZE: usize = 64 << 10;
-
 pub(super) struct Relay<'a> {
     pub(super) context: &'a Context<'a>,
     pub(super) name: &'a EnsembleName,
@@ -49,13 +41,13 @@ pub(super) struct Relay<'a> {
 }
 
 impl Relay<'_> {
-    pub(super) async fn serve(&self, listener: TcpListener) -> Infallible {
+    pub(super) async fn serve(&self, listener: LocalPort) -> Infallible {
         let (mut connections, mut turn) = (FuturesUnordered::new(), 0_usize);
         loop {
             let accept = async {
                 loop {
                     match listener.accept().await {
-                        Ok((client, _)) => return client,
+                        Ok(client) => return client,
                         Err(why) => self.warn(&Error::new(Kind::Internal, why.to_string())),
                     }
                     // The process may have run out of file descriptors.
@@ -72,7 +64,7 @@ impl Relay<'_> {
         }
     }
 
-    async fn forward(&self, client: TcpStream, turn: usize) {
+    async fn forward(&self, client: LocalClient, turn: usize) {
         let deadline = Instant::now() + ELECTION_TIMEOUT;
         loop {
             let connect = async {
@@ -81,7 +73,7 @@ impl Relay<'_> {
                 self.connect(&seen, turn).await
             };
             match Box::pin(connect).await {
-                Ok(server) => return copy_both_ways(client, server).await,
+                Ok(server) => return client.join(server).await,
                 Err(error) if deadline < Instant::now() => return self.warn(&error),
                 Err(_) => sleep(RETRY_INTERVAL).await,
             }
@@ -144,24 +136,5 @@ impl Relay<'_> {
     fn warn(&self, error: &Error) {
         let text = text!("a connection is not forwarded: {}", error);
         self.context.ui.warning(&text);
-    }
-}
-
-/// Ends when either side does. A ZooKeeper client then connects again, and resumes its session.
-async fn copy_both_ways(mut client: TcpStream, server: Box<dyn Stream>) {
-    // A failure would only make small requests slower.
-    let _ = client.set_nodelay(true);
-    let (from_client, mut to_client) = client.split();
-    let (from_server, mut to_server) = tokio::io::split(server);
-    let mut requests = BufReader::with_capacity(BUFFER_SIZE, from_client);
-    let mut responses = BufReader::with_capacity(BUFFER_SIZE, from_server);
-    let send = async {
-        if copy_buf(&mut requests, &mut to_server).await.is_ok() {
-            sleep(ANSWER_TIMEOUT).await;
-        }
-    };
-    tokio::select! {
-        () = send => {}
-        _ = copy_buf(&mut responses, &mut to_client) => {}
     }
 }
