@@ -40,7 +40,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "Listen on a free port, and print the address",
             "port-forward zk",
         ),
-        ("Listen on port 9000", "port-forward zk 9000"),
+        ("Listen on a port of your choice", "port-forward zk 4711"),
         (
             "Run tests that find the address in $ZOOKEEPER",
             "port-forward zk -- make test",
