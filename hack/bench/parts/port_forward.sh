@@ -7,7 +7,7 @@ large_through_plugin() { through_plugin; }
 large_through_kubectl() { through_kubectl; }
 
 part_port_forward() {
-    local ours theirs ours_pid theirs_pid
+    local ours theirs
     recreate
     exec {ours}< <(exec timeout 900 "$plugin" port-forward bench --quiet --namespace "$namespace")
     ours_pid=$!
