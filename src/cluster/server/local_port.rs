@@ -13,7 +13,8 @@ use tokio::net::TcpStream;
 
 use crate::cluster::server::stream::Stream;
 
-/// A port-forward cannot be closed in only one direction, as `nc` closes its connection.
+/// How long a client that has finished sending, such as `nc`, can still get its answer. Closing the
+/// port-forward at once would discard that answer, because it cannot be half-closed.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
 
 const BUFFER_SIZE: usize = 64 << 10;
