@@ -93,6 +93,9 @@ pub(crate) fn place(store: &mut Store, name: &str, withdrawn: &Withdrawn) -> Res
         return Ok(());
     }
     let total = store.of("nodes").count();
+    if total == 0 {
+        return Err("no nodes available to schedule pods".into());
+    }
     let message = |why: &str| {
         let none = format!("0/{total} nodes are available");
         format!(
