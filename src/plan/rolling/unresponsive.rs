@@ -81,16 +81,16 @@ impl Rollout<'_> {
         is_silent && pod.running && !pod.deleting && pod.node_trouble.is_none()
     }
 
-    /// Returns a server that an earlier run of this change has left hung. Its cause may have been
-    /// fixed since, so each run begins by giving it one new pod.
-    pub(super) fn left_hung(&self) -> Option<ServerId> {
+    /// Returns the servers that an earlier run of this change has left hung. The cause may have been
+    /// fixed since, so each run begins by giving each of them one new pod.
+    pub(super) fn left_hung(&self) -> impl Iterator<Item = ServerId> {
         let has_begun = self.seen.updating || !self.changes_settings;
-        let hung = self.target_members().find(|it| self.is_hung(it))?;
         let election = self.run.leaderless().min(self.election_timeout());
         let is_early = self.run.elapsed - election <= RESUME_WINDOW_SECONDS;
-        let was_serving = hung.pod.as_ref().is_some_and(Pod::was_ready);
-        let is_left = is_early || was_serving;
-        (has_begun && is_left && !self.run.marked).then_some(hung.id)
+        let is_left = move |it: &Member| is_early || it.pod.as_ref().is_some_and(Pod::was_ready);
+        self.target_members()
+            .filter(move |it| has_begun && !self.run.marked && self.is_hung(it) && is_left(it))
+            .map(|it| it.id)
     }
 
     /// Refuses to wait any longer for a server that is hung with the latest template.
