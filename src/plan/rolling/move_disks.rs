@@ -57,7 +57,12 @@ pub(crate) fn next(pass: &Pass, old: &OldDisks, seen: &Observed, run: &Run) -> N
         // A new claim is right only if its StatefulSet has the new claim template.
         Next::Wait(_) | Next::Do(Step::Restart { .. }) | Next::Refuse(Refusal::Stuck(_)) => {
             let updated = &unmoved - &pass.pending(seen, run);
-            replace_unusable_disk(&rollout, &updated, run).unwrap_or(update_step)
+            match (replace_unusable_disk(&rollout, &updated, run), &update_step) {
+                // The update may bring back the quorum that a replacement needs.
+                (Some(Next::Refuse(Refusal::NoQuorum(_))), Next::Do(_) | Next::Wait(_))
+                | (None, _) => update_step,
+                (Some(replacement), _) => replacement,
+            }
         }
         Next::Done => replace_unusable_disk(&rollout, &unmoved, run)
             .unwrap_or_else(|| replace_serving_disk(&rollout, &unmoved)),
