@@ -96,9 +96,14 @@ pub(super) fn missing(seen: &Observed) -> Option<NextStep> {
             "give the servers the new address",
         );
     };
-    // The finding's `update` stops at another fault. Only it replaces an outdated configuration.
-    let needs_update = found.id == "no-config" && seen.updating;
-    let command = create.filter(|_| commands::has_other_fault(seen) && !needs_update);
+    // The finding's `update` stops at another fault, and at a server that has crashed for lack of a
+    // Service. Only it replaces an outdated configuration.
+    let prefers_create = if found.id == "no-config" {
+        commands::has_other_fault(seen) && !seen.updating
+    } else {
+        commands::has_other_fault(seen) || seen.members.values().any(|it| it.is_stuck(seen))
+    };
+    let command = create.filter(|_| prefers_create);
     let step = NextStep::new(
         found.what,
         "restore the ensemble's objects, which keeps all data",
