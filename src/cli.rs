@@ -10,6 +10,7 @@ mod global_flags;
 mod help;
 mod logging;
 mod meant_command;
+mod recorded_command;
 mod usage_error;
 
 use std::ffi::OsString;
@@ -31,6 +32,7 @@ use crate::cluster::Connection;
 use crate::cluster::Env;
 use crate::cluster::ProbeTimeout;
 use crate::cluster::connect;
+use crate::engine::history;
 use crate::engine::invocation::Invocation;
 use crate::error::Error;
 use crate::error::Exit;
@@ -125,7 +127,9 @@ impl Cli {
     ) -> Exit {
         ui.set_headers(!self.no_headers);
         let result = match self.command {
-            CliCommand::Verb(command) => Box::pin(run_verb(ui, self.globals, command, reach)).await,
+            CliCommand::Verb(command) => {
+                Box::pin(run_verb(ui, self.globals, command, &self.recorded, reach)).await
+            }
             CliCommand::Completion(args) => completion_scripts::run(ui, args),
             CliCommand::Options => ui
                 .data(&options(&Self::definition()))
@@ -142,14 +146,17 @@ async fn run_verb(
     ui: &Ui,
     globals: Globals,
     command: Command,
+    recorded: &str,
     connect: impl AsyncFn(Connection) -> Result<Cluster, Error>,
 ) -> Result<Exit, Error> {
     ui.set_verbose(0 < globals.verbosity);
     let (admin_port, has_default_timeout) = (globals.admin_port, globals.has_default_timeout);
     let probe_timeout = ProbeTimeout::told(globals.probe_timeout);
+    let (journal, notes) = tokio::sync::mpsc::unbounded_channel();
     let connect = async |connection| {
         Ok(connect(connection)
             .await?
+            .with_journal(journal.clone())
             .with_probe_timeout(probe_timeout.clone())
             .with_default_timeout(has_default_timeout)
             .with_admin_port(admin_port))
@@ -158,7 +165,7 @@ async fn run_verb(
     let invocation = Invocation::new(ui, globals.connection(), &connector);
     let verb = command.verb();
     ui.reword(|it| it.connection = invocation.connection.suggested_flags());
-    let result = Box::pin(command.run(&invocation)).await;
+    let result = history::recording(ui, recorded, notes, command.run(&invocation)).await;
     invocation.print_api_warnings();
     result.map_err(|error| error.with_role_for(verb))
 }

@@ -46,6 +46,8 @@ use kube::Resource;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
+use tokio::sync::OnceCell;
+use tokio::sync::mpsc::UnboundedSender;
 
 use crate::cluster::server::multiplexing_support::Multiplexing;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -96,7 +98,19 @@ pub struct Cluster {
     pub(crate) lease_mode: LeaseMode,
     /// The last forecast for each ensemble.
     forecasts: Arc<Mutex<BTreeMap<String, Forecast>>>,
+    /// The user's name, once it has been asked for.
+    user: Arc<OnceCell<String>>,
+    /// Where a command reports what it changes.
+    pub(crate) journal: Option<UnboundedSender<JournalNote>>,
     dialer: Dialer,
+}
+
+/// What a command reports for the history of an ensemble.
+pub(crate) struct JournalNote {
+    pub(crate) cluster: Cluster,
+    pub(crate) name: EnsembleName,
+    /// The step that begins, or `None` if the ensemble and its data are gone.
+    pub(crate) step: Option<String>,
 }
 
 /// What a change does while a command with the same goal holds the lease.
@@ -138,6 +152,8 @@ impl Cluster {
             has_default_timeout: false,
             lease_mode: LeaseMode::Joining,
             forecasts: Arc::default(),
+            user: Arc::default(),
+            journal: None,
             dialer,
         }
     }
@@ -166,6 +182,14 @@ impl Cluster {
     #[must_use]
     pub(crate) fn with_lease_mode(self, lease_mode: LeaseMode) -> Self {
         Self { lease_mode, ..self }
+    }
+
+    #[must_use]
+    pub(crate) fn with_journal(self, journal: UnboundedSender<JournalNote>) -> Self {
+        Self {
+            journal: Some(journal),
+            ..self
+        }
     }
 
     /// Returns a handle for another namespace.

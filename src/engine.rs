@@ -1,6 +1,7 @@
 //! Logic shared by the verbs: finding the target ensemble, acquiring the change lease, driving a
 //! plan, and waiting for a quorum.
-//! This file has only a verb's `Context`, which confirms a change and fits `--timeout` to the heap.
+//! This file has only a verb's `Context`, which confirms a change, reports its steps for the history,
+//! and fits `--timeout` to the heap.
 
 pub(crate) mod assumptions;
 pub(crate) mod client_session;
@@ -11,6 +12,7 @@ pub(crate) mod ensemble_lookup;
 pub(crate) mod executor;
 pub(crate) mod file_warning;
 pub(crate) mod four_letter;
+pub(crate) mod history;
 pub(crate) mod ids_and_passwords;
 pub(crate) mod incident_hints;
 pub(crate) mod invocation;
@@ -37,11 +39,13 @@ pub(crate) mod system_acls;
 pub(crate) mod unmanaged_error;
 mod user_znodes;
 
+use std::fmt::Display;
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 
 use crate::cluster::Cluster;
+use crate::cluster::JournalNote;
 use crate::ensemble::Observed;
 use crate::ensemble::forecast::Forecast;
 use crate::ensemble::intent::name::EnsembleName;
@@ -73,6 +77,27 @@ impl Context<'_> {
     pub(crate) fn confirm(&self, question: &str, done: &str) -> Result<(), Error> {
         let agrees = self.ui.confirm(question)?;
         agrees.then_some(()).ok_or_else(|| Error::declined(done))
+    }
+
+    /// Adds a step to this command's entry in the ensemble's history. A command without a step gets
+    /// no entry. The text must hold no secret.
+    pub(crate) fn record_step(&self, name: &EnsembleName, step: impl Display) {
+        self.note(name, Some(step.to_string()));
+    }
+
+    /// Deletes the history when the command ends, because the ensemble's data is gone.
+    pub(crate) fn forget_history(&self, name: &EnsembleName) {
+        self.note(name, None);
+    }
+
+    fn note(&self, name: &EnsembleName, step: Option<String>) {
+        if let Some(journal) = &self.cluster.journal {
+            drop(journal.send(JournalNote {
+                cluster: self.cluster.clone(),
+                name: name.clone(),
+                step,
+            }));
+        }
     }
 
     /// Fits a wait to the ensemble's heap. Returns the forecast for its data, if a server has reported its size.

@@ -20,6 +20,7 @@ mod disk_move;
 pub(crate) mod duration;
 pub(crate) mod forecast;
 pub(crate) mod formatting;
+pub(crate) mod history;
 pub(crate) mod intent;
 pub(crate) mod java_properties;
 pub(crate) mod json_log;

@@ -13,6 +13,7 @@ pub(crate) mod delete;
 pub(crate) mod diff;
 pub(crate) mod exec;
 pub(crate) mod export;
+pub(crate) mod history;
 pub(crate) mod logs;
 pub(crate) mod monitoring;
 pub(crate) mod port_forward;
@@ -56,6 +57,7 @@ pub(crate) enum Command {
     Logs(Box<logs::LogsArgs>),
     Top(top::TopArgs),
     Monitoring(monitoring::MonitoringArgs),
+    History(history::HistoryArgs),
     Report(report::ReportArgs),
     Export(export::ExportArgs),
     Backup(Box<backup::BackupArgs>),
@@ -98,6 +100,7 @@ pub const ALL: &[&VerbSpec] = &[
     &logs::VERB,
     &top::VERB,
     &monitoring::VERB,
+    &history::VERB,
     &report::VERB,
     &export::VERB,
     &backup::VERB,
@@ -143,6 +146,7 @@ impl Command {
             Self::Logs(_) => &logs::VERB,
             Self::Top(_) => &top::VERB,
             Self::Monitoring(_) => &monitoring::VERB,
+            Self::History(_) => &history::VERB,
             Self::Report(_) => &report::VERB,
             Self::Export(_) => &export::VERB,
             Self::Backup(args) => backup::spec(args),
@@ -201,6 +205,7 @@ impl Command {
             Self::Logs(args) => Some(&mut args.name),
             Self::Top(args) => Some(&mut args.name),
             Self::Monitoring(args) => Some(&mut args.name),
+            Self::History(args) => Some(&mut args.name),
             Self::Report(args) => Some(&mut args.name),
             Self::Export(args) => Some(&mut args.name),
             Self::Diff(args) if args.filename.is_empty() => Some(&mut args.name),
@@ -230,6 +235,7 @@ impl Command {
             Self::Logs(args) => with_context(invocation, logs::run, *args).await,
             Self::Top(args) => with_context(invocation, top::run, args).await,
             Self::Monitoring(args) => with_context(invocation, monitoring::run, args).await,
+            Self::History(args) => with_context(invocation, history::run, args).await,
             Self::Report(args) => with_context(invocation, report::run, args).await,
             Self::Export(args) => with_context(invocation, export::run, args).await,
             Self::Scale(args) => with_context(invocation, scale::run, *args).await,

@@ -3,6 +3,7 @@
 
 pub(crate) mod backup_summary;
 pub(crate) mod check;
+pub(crate) mod history;
 pub(crate) mod log_json_and_excerpts;
 mod next_step;
 pub(crate) mod preflight;

@@ -276,6 +276,7 @@ pub(crate) async fn run_undo(context: &Context<'_>, options: &AdoptOptions) -> R
         );
         context.confirm(&question, "changed")?;
         let work = async |lease: &ChangeLease<'_>| {
+            context.record_step(name, "undo the adoption");
             let undone = Box::pin(undo::undo(context, options, name, lease)).await;
             undone.map_err(|error| {
                 if error.kind == Kind::Refused {
@@ -287,6 +288,7 @@ pub(crate) async fn run_undo(context: &Context<'_>, options: &AdoptOptions) -> R
         };
         let request = lease_request(context, options, name);
         request.hold(work, Release::ByWork).await?;
+        context.forget_history(name);
     }
     report(
         context,

@@ -16,6 +16,7 @@ use crate::cli::flag_topics::grouped;
 use crate::cli::global_flags::Globals;
 use crate::cli::help::abridged;
 use crate::cli::help::with_help;
+use crate::cli::recorded_command::recorded_command;
 use crate::cli::usage_error::usage_error;
 use crate::error::Error;
 use crate::verbs::Command;
@@ -38,6 +39,9 @@ pub struct Cli {
     pub(crate) command: CliCommand,
     #[arg(skip)]
     pub(crate) no_headers: bool,
+    /// The command line as the history records it.
+    #[arg(skip)]
+    pub(crate) recorded: String,
 }
 
 /// A verb, or a command that describes the command line itself.
@@ -78,7 +82,12 @@ impl Cli {
         let mut command = with_help(Self::definition());
         let read = command
             .try_get_matches_from_mut(&words)
-            .and_then(|matches| Self::from_matches(&matches, &words));
+            .and_then(|matches| {
+                Ok(Self {
+                    recorded: recorded_command(&command, &matches),
+                    ..Self::from_matches(&matches, &words)?
+                })
+            });
         read.map_err(|error| match error.kind() {
             ErrorKind::DisplayHelp => Stop::Told(Self::help(&words).unwrap_or(error).to_string()),
             ErrorKind::DisplayVersion | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {

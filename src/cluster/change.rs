@@ -11,6 +11,7 @@ pub(crate) mod delete;
 pub(crate) mod disk_annotations;
 pub(crate) mod disk_move;
 pub(crate) mod external_edit_reversal;
+pub(crate) mod history;
 pub(crate) mod lease_and_fencing;
 pub(crate) mod pod_and_claim_deletion;
 pub(crate) mod reconfigure;

@@ -13,6 +13,7 @@ pub(crate) mod data_comparison;
 pub(crate) mod evictions;
 pub(crate) mod failure_causes;
 pub(crate) mod handshakes;
+pub(crate) mod history;
 pub(crate) mod identity_secret;
 pub(crate) mod inheritance;
 pub(crate) mod lists;

@@ -202,7 +202,8 @@ impl<'a> Drive<'a> {
             began: Instant::now(),
         };
         let result = Box::pin(reconcile(
-            self.context.ui,
+            self.context,
+            self.name,
             Some(lease),
             &pace,
             self.timeout,

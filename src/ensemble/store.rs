@@ -17,6 +17,7 @@ use crate::ensemble::announcement::Announcement;
 use crate::ensemble::apply_history::HISTORY;
 use crate::ensemble::declaration::APPLIED;
 use crate::ensemble::declaration::AppliedRecord;
+use crate::ensemble::history::HistoryEntry;
 use crate::ensemble::intent::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::network_policy::PolicyMode;
@@ -130,6 +131,13 @@ fn parse_change(text: &str) -> Option<Announcement> {
         (change.mark, change.suspended) = (None, Some(Box::new(suspended)));
     }
     Some(change)
+}
+
+/// Decodes the history's entries with their keys, oldest first. Other keys are skipped.
+pub(crate) fn history(map: &ConfigMap) -> Vec<(&str, HistoryEntry)> {
+    let data = map.data.iter().flatten();
+    data.filter_map(|(key, text)| Some((key.as_str(), serde_json::from_str(text).ok()?)))
+        .collect()
 }
 
 fn annotation<'a>(map: &'a ConfigMap, key: &str) -> Option<&'a str> {

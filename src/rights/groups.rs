@@ -32,6 +32,15 @@ pub(crate) const HOLD_LEASE: &[Need] = &[
     required("configmaps", "patch", WHY_ACQUIRE_LEASE),
 ];
 
+/// What every verb that changes an ensemble uses to record that.
+pub(crate) const RECORD_CHANGE: &[Need] = &[
+    optional("configmaps", "patch", WHY_RECORD),
+    optional("configmaps", "create", WHY_RECORD),
+    optional("events", "create", WHY_RECORD),
+];
+
+const WHY_RECORD: &str = "records the change";
+
 pub(crate) const RESTART_PODS: &[Need] = &[
     required(
         "pods/eviction",

@@ -15,6 +15,7 @@ use crate::tools::view::exec_json::AnswerList;
 use crate::tools::view::top::TopView;
 use crate::view::backup_summary::BackupView;
 use crate::view::check::CheckView;
+use crate::view::history::ChangeHistory;
 use crate::view::log_json_and_excerpts::LogLine;
 use crate::view::preflight::PreflightView;
 use crate::view::status::EnsembleStatus;
@@ -40,6 +41,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("connection-string", schema::<Connection>()),
         ("diff", schema::<DiffView>()),
         ("exec", schema::<AnswerList>()),
+        ("history", schema::<ChangeHistory>()),
         ("logs", schema::<LogLine>()),
         ("preflight", schema::<PreflightView>()),
         ("status", schema::<EnsembleStatus>()),

@@ -19,6 +19,8 @@ use crate::error::Kind;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::dry_run::StepFlags;
 use crate::flags::value_parsers;
+use crate::rights::groups::RECORD_CHANGE;
+use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
@@ -49,7 +51,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "adopt bn-zookeeper --undo",
         ),
     ],
-    needs: ADOPT_NEEDS,
+    needs: needs![ADOPT_NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
 };
 

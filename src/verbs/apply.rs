@@ -26,6 +26,8 @@ use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::rights::groups::RECORD_CHANGE;
+use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
@@ -58,7 +60,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "apply -f ensembles --yes --bootstrap=false",
         ),
     ],
-    needs: APPLY_NEEDS,
+    needs: needs![APPLY_NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
 };
 
@@ -161,6 +163,11 @@ async fn apply(context: &Context<'_>, file: &EnsembleFile, args: &ApplyArgs) -> 
     ))
     .await;
     let subject = format!("ensemble/{}", file.name);
+    // The workflows that change the servers have recorded their own steps.
+    let others = changes.iter().filter(|it| it.subject != subject);
+    for change in others.filter(|_| !args.flags.is_dry_run()) {
+        context.record_step(&file.name, change);
+    }
     let word = match changes.first() {
         None => "unchanged",
         Some(first) if first.action == Action::Create && first.subject == subject => "created",

@@ -31,6 +31,7 @@ use crate::error::Kind;
 use crate::flags::create::EnsembleFlags;
 use crate::flags::dry_run::StepFlags;
 use crate::flags::value_parsers;
+use crate::rights::groups::RECORD_CHANGE;
 use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
@@ -53,7 +54,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "clone zk zk --to-context staging",
         ),
     ],
-    needs: needs![BACKUP_NEEDS, RESTORE_NEEDS, CREATE_NEEDS],
+    needs: needs![BACKUP_NEEDS, RESTORE_NEEDS, CREATE_NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
 };
 

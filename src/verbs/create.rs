@@ -33,6 +33,8 @@ use crate::flags::create::with_default;
 use crate::flags::dry_run::DryRun;
 use crate::flags::dry_run::StepFlags;
 use crate::manifest;
+use crate::rights::groups::RECORD_CHANGE;
+use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
 use crate::text::text;
@@ -63,7 +65,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "create zk --dry-run=client -o yaml",
         ),
     ],
-    needs: CREATE_NEEDS,
+    needs: needs![CREATE_NEEDS, RECORD_CHANGE],
     formats: &["json", "name", "yaml"],
 };
 

@@ -47,9 +47,12 @@ use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::plan::durable_majority_checks;
 use crate::plan::step::Step;
+use crate::rights::groups::RECORD_CHANGE;
+use crate::rights::groups::needs;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
+use crate::rights::requirement::Need;
 use crate::rights::requirement::PORT_FORWARD;
 use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::WHY_ACQUIRE_LEASE;
@@ -78,39 +81,41 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
         ("Delete an ensemble and keep its disks", "delete zk"),
         ("Delete an ensemble and its data", "delete zk --delete-data"),
     ],
-    needs: &[
-        required("pods", "list", "the servers; whether they are gone"),
-        optional(PORT_FORWARD, "get", "how many clients are connected"),
-        optional(PORT_FORWARD, "create", "how many clients are connected"),
-        required(STATEFUL_SETS, "list", "what there is to delete"),
-        required("services", "list", "what there is to delete"),
-        required(NETWORK_POLICIES, "list", "what there is to delete"),
-        required(BUDGETS, "list", "what there is to delete"),
-        required(DISKS, "list", "what there is to delete, or to keep"),
-        required("secrets", "get", "the identity: to delete, or to keep"),
-        required("configmaps", "list", "what there is to delete"),
-        required(
-            "configmaps",
-            "create",
-            "the seal, if `create` did not get that far",
-        ),
-        required("configmaps", "get", WHY_READ_LEASE),
-        required("configmaps", "patch", WHY_ACQUIRE_LEASE),
-        required(DISKS, "patch", "writes to the disks that stay"),
-        required(
-            STATEFUL_SETS,
-            "delete",
-            "the servers; their pods are deleted with them",
-        ),
-        required("services", "delete", "deleted"),
-        required(NETWORK_POLICIES, "delete", "deleted"),
-        required(BUDGETS, "delete", "deleted"),
-        required(DISKS, "delete", "the disks, with --delete-data"),
-        required("secrets", "delete", "the identity, with --delete-data"),
-        required("configmaps", "delete", "deleted"),
-    ],
+    needs: needs![NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
 };
+
+const NEEDS: &[Need] = &[
+    required("pods", "list", "the servers; whether they are gone"),
+    optional(PORT_FORWARD, "get", "how many clients are connected"),
+    optional(PORT_FORWARD, "create", "how many clients are connected"),
+    required(STATEFUL_SETS, "list", "what there is to delete"),
+    required("services", "list", "what there is to delete"),
+    required(NETWORK_POLICIES, "list", "what there is to delete"),
+    required(BUDGETS, "list", "what there is to delete"),
+    required(DISKS, "list", "what there is to delete, or to keep"),
+    required("secrets", "get", "the identity: to delete, or to keep"),
+    required("configmaps", "list", "what there is to delete"),
+    required(
+        "configmaps",
+        "create",
+        "the seal, if `create` did not get that far",
+    ),
+    required("configmaps", "get", WHY_READ_LEASE),
+    required("configmaps", "patch", WHY_ACQUIRE_LEASE),
+    required(DISKS, "patch", "writes to the disks that stay"),
+    required(
+        STATEFUL_SETS,
+        "delete",
+        "the servers; their pods are deleted with them",
+    ),
+    required("services", "delete", "deleted"),
+    required(NETWORK_POLICIES, "delete", "deleted"),
+    required(BUDGETS, "delete", "deleted"),
+    required(DISKS, "delete", "the disks, with --delete-data"),
+    required("secrets", "delete", "the identity, with --delete-data"),
+    required("configmaps", "delete", "deleted"),
+];
 
 /// Delete an ensemble; its disks and identity are kept unless --delete-data is given
 ///
@@ -121,7 +126,7 @@ pub(crate) struct DeleteArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
     pub(crate) name: EnsembleName,
-    /// Also delete the disks and the identity: the data is lost permanently
+    /// Also delete the disks, the identity and the history: the data is lost permanently
     #[arg(long)]
     delete_data: bool,
     /// Succeed if the ensemble does not exist, or is already deleted
@@ -208,6 +213,9 @@ pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit,
         &attempt,
     )
     .await?;
+    if args.delete_data && args.dry_run == DryRun::None {
+        context.forget_history(name);
+    }
     for object in &going {
         context
             .ui

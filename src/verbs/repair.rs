@@ -36,6 +36,7 @@ use crate::plan::members::addresses;
 use crate::rights::groups::HOLD_LEASE;
 use crate::rights::groups::LIST_OBJECTS;
 use crate::rights::groups::PROBE_SERVERS;
+use crate::rights::groups::RECORD_CHANGE;
 use crate::rights::groups::needs;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::WHY_FENCE;
@@ -81,6 +82,7 @@ pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
                 "the superuser's password, needed to reconfigure",
             )
         ],
+        RECORD_CHANGE
     ],
     formats: STEP_FORMATS,
 };

@@ -45,6 +45,7 @@ use crate::rights::groups::HOLD_LEASE;
 use crate::rights::groups::LIST_OBJECTS;
 use crate::rights::groups::PROBE_SERVERS;
 use crate::rights::groups::READ_POLICIES;
+use crate::rights::groups::RECORD_CHANGE;
 use crate::rights::groups::needs;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::optional;
@@ -87,6 +88,7 @@ pub(crate) const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
         ],
         AWAIT_RESTART,
         &[READ_POLICIES],
+        RECORD_CHANGE
     ],
     formats: STEP_FORMATS,
 };

@@ -14,6 +14,7 @@ use futures::future::join_all;
 use jiff::Timestamp;
 
 use crate::cluster::Fault;
+use crate::cluster::observe::history;
 use crate::cluster::observe::logs;
 use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Tail;
@@ -51,6 +52,7 @@ use crate::ui::Format;
 use crate::ui::render;
 use crate::verbs::report::archive::Archive;
 use crate::view::check::CheckView;
+use crate::view::history::ChangeHistory;
 use crate::view::status::EnsembleStatus;
 use crate::zookeeper::four_letter::word::Word;
 
@@ -93,7 +95,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 
 /// Collect diagnostics for troubleshooting, in one file
 ///
-/// Includes the ensemble's objects and events, the servers' logs and responses, and the output of
+/// Includes the ensemble's objects, events and history, the servers' logs and responses, and the output of
 /// `status` and `check`. Secrets and values with password-like names are omitted. Review the file
 /// before you share it.
 #[derive(Args, Debug)]
@@ -157,6 +159,7 @@ impl Report<'_> {
     async fn collect(mut self) -> io::Result<Vec<u8>> {
         self.add_health()?;
         self.add_versions().await?;
+        self.add_history().await?;
         self.add_objects().await?;
         let pods = self.seen.members.values();
         let pods: Vec<(ServerId, &Pod)> = pods
@@ -187,6 +190,20 @@ impl Report<'_> {
             "kubernetes": server["gitVersion"],
         });
         self.archive.yaml("versions.yaml", &versions)
+    }
+
+    async fn add_history(&mut self) -> io::Result<()> {
+        let (cluster, name) = (self.context.cluster, &self.seen.name);
+        match history::entries(cluster, name).await {
+            Ok(entries) if entries.is_empty() => {}
+            Ok(entries) => {
+                let view =
+                    ChangeHistory::new(name, &cluster.namespace, entries, cluster.api_time());
+                self.archive.json("history.json", &view)?;
+            }
+            Err(fault) => self.record_failure("list", "configmaps", &fault),
+        }
+        Ok(())
     }
 
     async fn add_objects(&mut self) -> io::Result<()> {

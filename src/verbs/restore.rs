@@ -46,6 +46,8 @@ use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::dry_run::StepFlags;
 use crate::flags::security::protect;
 use crate::flags::value_parsers;
+use crate::rights::groups::RECORD_CHANGE;
+use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
@@ -70,7 +72,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "restore zk --from zk.tgz --path /app/config",
         ),
     ],
-    needs: RESTORE_NEEDS,
+    needs: needs![RESTORE_NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
 };
 

@@ -19,6 +19,8 @@ use crate::error::Exit;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::plan::members::scale::Goal;
+use crate::rights::groups::RECORD_CHANGE;
+use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
@@ -43,7 +45,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "scale zk --replicas 3 --observers 2",
         ),
     ],
-    needs: SCALE_NEEDS,
+    needs: needs![SCALE_NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
 };
 

@@ -10,6 +10,7 @@ use clap::Args;
 use jiff::Timestamp;
 
 use crate::cluster::observe::access_review::missing_list_permissions;
+use crate::cluster::observe::history;
 use crate::cluster::observe::lists::CHUNK;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
@@ -42,6 +43,7 @@ use crate::ui::format::wrap;
 use crate::ui::render;
 use crate::verbs::status::wait::Goal;
 use crate::verbs::status::wait::wait;
+use crate::view::history::recent_change;
 use crate::view::status::EnsembleStatus;
 use crate::view::status_list::EnsembleList;
 
@@ -191,9 +193,12 @@ async fn render_one(
     name: &EnsembleName,
     depth: Depth,
 ) -> Result<(String, Vec<Health>), Error> {
-    let seen = observe(context, name, depth).await?;
+    let history = history::entries(context.cluster, name);
+    let (seen, history) = futures::join!(observe(context, name, depth), history);
+    let seen = seen?;
     warn_of_unread_schedule(context, &seen);
-    let (view, health) = assess_status(context, &seen);
+    let (mut view, health) = assess_status(context, &seen);
+    view.last_change = recent_change(&history.unwrap_or_default(), context.cluster.api_time());
     let view = if args.no_logs || !args.output.is_human_readable() || !view.needs_log() {
         view
     } else {

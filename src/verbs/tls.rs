@@ -27,6 +27,8 @@ use crate::flags::value_parsers;
 use crate::health::checks::GROUPS;
 use crate::health::checks::security;
 use crate::health::finding::Finding;
+use crate::rights::groups::RECORD_CHANGE;
+use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
@@ -63,7 +65,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "tls client zk kafka --secret-name zookeeper-tls --secret-namespace kafka",
         ),
     ],
-    needs: TLS_NEEDS,
+    needs: needs![TLS_NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
 };
 

@@ -20,6 +20,8 @@ use crate::flags::security::protect;
 use crate::flags::update::UpdateFlags;
 use crate::flags::value_parsers::check_release;
 use crate::plan::unattended::WaitLimits;
+use crate::rights::groups::RECORD_CHANGE;
+use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
@@ -60,7 +62,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
         ),
         ("Roll back the last update", "update zk --undo"),
     ],
-    needs: UPDATE_NEEDS,
+    needs: needs![UPDATE_NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
 };
 

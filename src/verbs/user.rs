@@ -35,6 +35,8 @@ use crate::flags::security::existing_user_name;
 use crate::flags::security::user_name;
 use crate::flags::value_parsers;
 use crate::health::checks::users;
+use crate::rights::groups::RECORD_CHANGE;
+use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
@@ -68,7 +70,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
         ),
         ("Delete a user", "user delete zk solr"),
     ],
-    needs: USER_NEEDS,
+    needs: needs![USER_NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
 };
 

@@ -85,6 +85,9 @@ pub(crate) struct EnsembleStatus {
     /// Whether backups are scheduled.
     #[serde(skip)]
     pub(crate) has_schedule: bool,
+    /// The line about a recent change.
+    #[serde(skip)]
+    pub(crate) last_change: Option<String>,
     /// The servers, ordered by id.
     pub(crate) servers: Vec<ServerStatus>,
     /// The findings, most severe first.
@@ -169,6 +172,7 @@ impl EnsembleStatus {
             age_seconds: seen.created.map(|created| seen.now - created),
             last_backup: LastBackupView::of(seen),
             has_schedule: seen.has_backup_schedule(),
+            last_change: None,
             servers: seen
                 .members
                 .values()
@@ -214,8 +218,8 @@ impl EnsembleStatus {
         }
     }
 
-    /// Returns the lines below the verdict: the managing tool, the last backup and, with `-o wide`
-    /// on a terminal, the leader's term.
+    /// Returns the lines below the verdict: the managing tool, the last backup and change and, with
+    /// `-o wide` on a terminal, the leader's term.
     fn notes(&self, look: TextOptions) -> impl Iterator<Item = String> {
         let whose = |managed_by| {
             format!("made by {managed_by}: kubectl zk reads it and does not change it")
@@ -231,6 +235,7 @@ impl EnsembleStatus {
             .iter()
             .map(whose)
             .chain(backup.or_else(none_yet))
+            .chain(self.last_change.clone())
             .chain(leader.and_then(ServerStatus::term))
     }
 

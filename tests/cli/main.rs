@@ -29,6 +29,7 @@ mod finding_ids;
 mod generated_pages;
 mod guard;
 mod help;
+mod history;
 mod input_parsing;
 mod large_heap;
 mod large_trees;

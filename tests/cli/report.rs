@@ -15,12 +15,12 @@ use crate::fake::faults::Trigger;
 
 const LOG: &str = "started with -Dzookeeper.ssl.keyStore.password=hunter2\n";
 
-fn place(name: &str) -> PathBuf {
+pub(crate) fn place(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name)
 }
 
 /// The archive's files by path, without the top-level directory.
-fn unpacked(path: &PathBuf) -> BTreeMap<String, String> {
+pub(crate) fn unpacked(path: &PathBuf) -> BTreeMap<String, String> {
     let file = GzDecoder::new(std::fs::File::open(path).unwrap());
     let mut archive = tar::Archive::new(file);
     let texts = archive.entries().unwrap().map(|entry| {

@@ -89,7 +89,8 @@ pub(super) async fn drive(
         progress: Progress::new(context.ui),
     };
     let run = Box::pin(reconcile(
-        context.ui,
+        context,
+        name,
         Some(lease),
         &pace,
         options.timeout,

@@ -195,6 +195,11 @@ async fn fence_kind<K: Object>(cluster: &Cluster, fence: Fence<'_>) -> Result<()
 /// Returns the user name that the API server reports, which any authenticated user may request
 /// (`system:basic-user`). Falls back to the local user.
 pub(crate) async fn current_user(cluster: &Cluster) -> String {
+    let user = cluster.user.get_or_init(|| review_user(cluster));
+    user.await.clone()
+}
+
+async fn review_user(cluster: &Cluster) -> String {
     let api: Api<SelfSubjectReview> = Api::all(cluster.client.clone());
     let params = PostParams::default();
     let review = api

@@ -7,12 +7,13 @@ use std::time::Duration;
 
 use tokio::sync::Mutex;
 
+use crate::engine::Context;
 use crate::engine::executor::StepOutcome;
 use crate::engine::lease::ChangeLease;
+use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::poll;
 use crate::poll::Pace;
-use crate::ui::Ui;
 
 /// The delay after an unconfirmed step. An attempt may open a session, which is a write.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -48,9 +49,10 @@ pub(crate) enum Decision<R: Reconciler + ?Sized> {
     Done(R::Output),
 }
 
-/// Runs a reconciler to its goal. A step that is retried is printed only once.
+/// Runs a reconciler to its goal. A step that is retried is printed and recorded only once.
 pub(crate) async fn reconcile<R: Reconciler>(
-    ui: &Ui,
+    context: &Context<'_>,
+    name: &EnsembleName,
     lease: Option<&ChangeLease<'_>>,
     pace: &Pace,
     timeout: Duration,
@@ -70,7 +72,8 @@ pub(crate) async fn reconcile<R: Reconciler>(
         }
         pace.record_state(step.to_string());
         if last_step.replace(step.clone()).as_ref() != Some(&step) {
-            ui.status(&reconciler.describe(&step, &observation));
+            context.record_step(name, &step);
+            context.ui.status(&reconciler.describe(&step, &observation));
             if R::is_immediate(&step) {
                 pace.skip_wait();
             }

@@ -212,6 +212,10 @@ pub(crate) fn is_object_name(text: &str) -> bool {
 /// because the user manages them.
 pub(crate) const MONITORS: &str = "kubectl-zk/monitors";
 
+/// The label of the history with the ensemble's name. It lacks the ensemble's own labels, because
+/// it is no part of the ensemble's state.
+pub(crate) const HISTORY_OF: &str = "kubectl-zk/history-of";
+
 /// Whether `text` is a valid namespace name (RFC 1123 label).
 pub(crate) fn is_namespace(text: &str) -> bool {
     text.len() <= 63 && !text.contains('.') && is_object_name(text)

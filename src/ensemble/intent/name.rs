@@ -112,6 +112,11 @@ impl EnsembleName {
         format!("{self}-founded")
     }
 
+    /// The ConfigMap with the history. No ensemble has a dot in its name, so it is no other's intent.
+    pub(crate) fn history(&self) -> String {
+        format!("{self}.history")
+    }
+
     /// The Secret with the UUID and the superuser's password.
     pub(crate) fn identity(&self) -> String {
         format!("{self}-identity")

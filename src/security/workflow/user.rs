@@ -214,7 +214,15 @@ async fn run_steps(
         let reconciler = UserReconciler::new(account, lease, survey);
         let timeout = change.timeout.saturating_add(WALK_TIMEOUT);
         let pace = Pace::default();
-        reconcile(context.ui, Some(lease), &pace, timeout, reconciler).await
+        reconcile(
+            context,
+            &change.name,
+            Some(lease),
+            &pace,
+            timeout,
+            reconciler,
+        )
+        .await
     };
     let is_dry_run = change.dry_run != DryRun::None;
     let result = change::run(is_dry_run, show, prepare, perform, Release::HandBack).await;

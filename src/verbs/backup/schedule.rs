@@ -211,6 +211,7 @@ async fn apply_schedule(
         return print();
     }
     write_schedule(context.cluster, &documents).await?;
+    context.record_step(name, format!("schedule backups at {:?}", schedule.cron));
     context.print_api_warnings();
     let (at, store, flags) = (schedule.cron, schedule.store, schedule.flags.join(" "));
     context.ui.status(&format!(
@@ -327,6 +328,7 @@ async fn delete_schedule(
     look_up_and_warn(context, name).await;
     for object in objects {
         if dry_run == DryRun::None {
+            context.record_step(name, format!("delete {object}"));
             delete_schedule_object(context.cluster, &object).await?;
         }
         context

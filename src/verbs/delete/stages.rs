@@ -51,6 +51,11 @@ pub(super) async fn run(
     lease: Option<&ChangeLease<'_>>,
     going: &BTreeSet<ServerId>,
 ) -> Result<(), Error> {
+    let disks = if args.delete_data { "and" } else { "but keep" };
+    context.record_step(
+        &args.name,
+        format!("delete the ensemble, {disks} its disks"),
+    );
     let first = (!going.is_empty() && !args.delete_data).then_some(Stage::ServersLosingDisks);
     let rest = [Stage::Servers, Stage::Rest, Stage::Intent];
     for stage in first.into_iter().chain(rest) {

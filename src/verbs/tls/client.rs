@@ -142,6 +142,10 @@ pub(super) async fn run(
         write_secret(context, ensemble, &record, files, args.dry_run).await?;
         format!("Secret {record}")
     };
+    if is_real {
+        let step = format!("issue a certificate for {user} to {place}");
+        context.record_step(&ensemble.name, step);
+    }
     for certificate in Certificate::all_from_pem(files.certificate.as_bytes()) {
         context.ui.status(&format!(
             "{} the certificate of x509:{} to {place}; it expires on {}{}",

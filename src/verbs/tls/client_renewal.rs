@@ -169,6 +169,7 @@ impl<'a> ClientRenewal<'a> {
             )?;
             match write_secret(cluster, Some(existing), &files.stored_in(existing)).await {
                 Ok(_) => {
+                    self.context.record_step(&self.ensemble.name, step(&client));
                     ui.status(&step(&client).to_string());
                     done.push(step(&client));
                 }

@@ -45,6 +45,9 @@ pub(super) async fn apply_objects(
             .ui
             .status(&format!("ensemble/{name}: creating its objects"));
     }
+    if !apply_options.dry_run && created.iter().any(|it| it.change == ApplyResult::Created) {
+        context.record_step(name, "create the ensemble");
+    }
     let secret = identity_to_create(&found.ensemble, begin)?.map(|it| found.restored.added_to(it));
     // A dry run still finds the identity and the claims that it would have discarded.
     let is_discarded = options.discard_data && apply_options.dry_run;
@@ -245,6 +248,9 @@ pub(super) fn print_apply_summary(
     } else {
         format!(": {}", parts.join(", "))
     };
+    if !untouched && dry_run == DryRun::None {
+        context.record_step(name, format!("apply its objects{text}"));
+    }
     let text = format!("ensemble/{name}{text}{}", dry_run.suffix());
     context.ui.status(&text);
 }

@@ -106,7 +106,15 @@ impl CertificateRun<'_> {
             progress: Progress::new(ui),
             refreshed_after: None,
         };
-        let result = Box::pin(reconcile(ui, None, &Pace::default(), timeout, reconciler)).await;
+        let result = Box::pin(reconcile(
+            self.context,
+            name,
+            None,
+            &Pace::default(),
+            timeout,
+            reconciler,
+        ))
+        .await;
         result.map_err(|error| match error.kind {
             Kind::Deadline => Error::new(
                 Kind::Deadline,

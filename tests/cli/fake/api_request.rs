@@ -66,6 +66,18 @@ impl ApiRequest {
         self.resource.starts_with("selfsubject")
     }
 
+    /// Whether this request reads or writes a history, or is for the Event of a change.
+    pub(crate) fn is_for_history(&self) -> bool {
+        let name = self.name.as_deref();
+        let name = name.or(self.body["metadata"]["name"].as_str());
+        let name = name.or(self.parameter("fieldSelector")).unwrap_or_default();
+        match (self.verb, self.resource.as_str()) {
+            ("create", "events") => true,
+            ("get", "configmaps") if self.parameter("resourceVersion") == Some("0") => true,
+            (_, resource) => resource == "configmaps" && name.ends_with(".history"),
+        }
+    }
+
     pub(crate) fn is_dry_run(&self) -> bool {
         self.query.contains_key("dryRun") || self.body["dryRun"].is_array()
     }
@@ -77,6 +89,15 @@ impl ApiRequest {
             json!({"kind": "Status", "status": "Failure", "reason": "Forbidden", "code": 403});
         let body = Body::from(status.to_string().into_bytes());
         Response::builder().status(403).body(body).ok()
+    }
+
+    /// Returns a response that reads as an empty object or list.
+    pub(crate) fn empty_response(&self) -> Response<Body> {
+        let body = match self.verb {
+            "list" => json!({"metadata": {}, "items": []}),
+            _ => json!({"metadata": {}}),
+        };
+        Response::new(Body::from(body.to_string().into_bytes()))
     }
 
     /// A query parameter.

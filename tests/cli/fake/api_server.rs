@@ -45,6 +45,10 @@ struct State {
     clock_offset: SignedDuration,
     /// The output of `pods/exec` for a URL that contains both texts.
     exec_outputs: Vec<([String; 2], Vec<u8>)>,
+    /// Whether the requests for the history are served like others. They are sent beside a command's
+    /// own, so by default they are answered without a trace, and counted here if they write.
+    keeps_history: bool,
+    discarded_records: usize,
 }
 
 impl Api {
@@ -91,6 +95,11 @@ impl Api {
         found.map(|(_, output)| output.clone())
     }
 
+    /// Stores the history and the Events from now on.
+    pub(crate) fn keep_history(&self) {
+        self.state().keeps_history = true;
+    }
+
     /// Injects a fault.
     pub(crate) fn fault(&self, when: Trigger, how: ApiFault) {
         self.state().faults.push((when, how));
@@ -111,6 +120,7 @@ impl Api {
         let mut state = self.state();
         state.faults.clear();
         state.log.clear();
+        state.discarded_records = 0;
     }
 
     /// All requests, one per line.
@@ -156,11 +166,9 @@ impl Api {
 
     /// Whether every mutating request was a dry run.
     pub(crate) fn was_dry(&self) -> bool {
-        self.state()
-            .log
-            .iter()
-            .filter(|asked| asked.is_mutating())
-            .all(ApiRequest::is_dry_run)
+        let state = self.state();
+        let mut writes = state.log.iter().filter(|asked| asked.is_mutating());
+        state.discarded_records == 0 && writes.all(ApiRequest::is_dry_run)
     }
 
     /// Gives access to the stored objects.
@@ -198,6 +206,10 @@ impl Api {
         let asked = ApiRequest::read(request).await;
         if let Some(denied) = asked.denied_watch() {
             return Ok(denied);
+        }
+        if asked.is_for_history() && !self.state().keeps_history {
+            self.state().discarded_records += usize::from(asked.is_mutating());
+            return Ok(asked.empty_response());
         }
         // Yield, so that concurrent commands can interleave between any two requests.
         tokio::task::yield_now().await;

@@ -83,6 +83,7 @@ const MONITORING: [Case; 2] = [
     on("--metrics", "monitoring zk --for grafana"),
     on("--tls --metrics", "monitoring zk -o name"),
 ];
+const HISTORY: [Case; 2] = [on("", "history zk"), on("", "history other")];
 const REPORT: [Case; 1] = [on("", "report zk -o /dev/null")];
 const EXPORT: [Case; 1] = [after("--sasl", with_user_and_schedule, "export zk")];
 const BACKUP: [Case; 2] = [
@@ -217,6 +218,7 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
         "logs" => &LOGS,
         "top" => &TOP,
         "monitoring" => &MONITORING,
+        "history" => &HISTORY,
         "report" => &REPORT,
         "export" => &EXPORT,
         "backup" => &BACKUP,

@@ -54,7 +54,13 @@ async fn hold(name: &str) {
         needed.push((case, with, rights));
     }
     let all: BTreeSet<String> = needed.iter().flat_map(|(.., it)| it.clone()).collect();
-    let table: BTreeSet<String> = verb.needs.iter().map(Need::rule).collect();
+    // The tests of `history` deny the permissions that only record a change.
+    let needs = || {
+        verb.needs
+            .iter()
+            .filter(|it| it.why != "records the change")
+    };
+    let table: BTreeSet<String> = needs().map(Need::rule).collect();
     // These verbs read such objects only if an interrupted run has left them, as `create` does.
     let is_for_resuming = |right: &str| {
         ["clone", "scale"].contains(&name)
@@ -75,10 +81,7 @@ async fn hold(name: &str) {
             assert!(same, "not in the table: {right}: {with}\n{without}");
         }
     }
-    for need in sample(
-        6,
-        verb.needs.iter().filter(|it| !is_for_resuming(&it.rule())),
-    ) {
+    for need in sample(6, needs().filter(|it| !is_for_resuming(&it.rule()))) {
         let mut told = false;
         for (case, with, _) in needed.iter().filter(|(.., it)| it.contains(&need.rule())) {
             let without = case.without(&need.rule()).await;
@@ -129,6 +132,7 @@ hold! {
     of_logs: "logs",
     of_top: "top",
     of_monitoring: "monitoring",
+    of_history: "history",
     of_report: "report",
     of_export: "export",
     of_backup: "backup",

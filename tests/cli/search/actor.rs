@@ -202,6 +202,10 @@ async fn serve(
         let allowed = br#"{"spec": {}, "status": {"allowed": true}}"#;
         return Ok(Response::new(Body::from(allowed.to_vec())));
     }
+    // No command decides by the history.
+    if asked.is_for_history() {
+        return Ok(asked.empty_response());
+    }
     let latency = world.lock().latency(actor, &asked);
     if !latency.is_zero() {
         tokio::time::sleep(latency).await;

@@ -48,6 +48,7 @@ pub(crate) async fn run(
         cluster.context
     );
     context.confirm(&question, "deleted")?;
+    context.record_step(name, &step);
     // A restore during the prompt would have set different data aside.
     let now = require_managed(context, name, "discard the old data of").await?;
     if serving_first_pod(&now)?.uid != pod.uid || 0 < delete_old_data(cluster, pod).await? {

@@ -67,6 +67,7 @@ pub(super) async fn take(
             return Err(Error::new(Kind::Refused, text));
         };
         lease.mark_begun();
+        context.record_step(name, "give the ensemble the UUID of its disks");
         poll::until(timeout, || advance(context, ensemble, &earlier, lease)).await?;
         hand_over_to_create(lease).await
     };

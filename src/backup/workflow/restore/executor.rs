@@ -73,7 +73,7 @@ impl RestoreReconciler<'_> {
         // A transfer can outlast the lease, so it is renewed beside the steps.
         tokio::select! {
             biased;
-            uuid = Box::pin(reconcile(helper.context.ui, Some(lease), &pace, timeout, self)) => uuid,
+            uuid = Box::pin(reconcile(helper.context, &helper.ensemble.name, Some(lease), &pace, timeout, self)) => uuid,
             error = Box::pin(renew_until_stuck(helper, lease)) => Err(error),
         }
     }

@@ -45,6 +45,7 @@ pub(super) async fn write(
         report.record([RestoreStep::WriteData]);
         return Ok(uuid);
     }
+    context.record_step(&ensemble.name, RestoreStep::WriteData);
     data.repair_acls(&credentials.repair(&data))?;
     data.send(&helper, &uuid, None).await?;
     // A `create` that started before the disk existed has not seen it.

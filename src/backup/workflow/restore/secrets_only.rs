@@ -234,6 +234,7 @@ impl SecretRestore<'_> {
         let (context, cluster) = (self.context, self.context.cluster);
         let writes = async {
             for (step, secret) in &missing.writes {
+                context.record_step(self.name, step);
                 context.ui.status(&step.to_string());
                 write_secret(cluster, None, secret).await?;
             }

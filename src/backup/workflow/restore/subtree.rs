@@ -167,6 +167,9 @@ pub(crate) async fn run(
             .zip(&verdicts)
             .filter_map(|(znode, it)| Some((znode, it.acl_version?)));
         let (opening, closing): (Vec<_>, Vec<_>) = acls.partition(|it| stays_writable(it.0));
+        for step in outcome.steps(&ops) {
+            context.record_step(&options.name, step);
+        }
         write_acls(&mut session, &opening).await?;
         batched_writes::apply(context.ui, &mut session, &ops)
             .await?
