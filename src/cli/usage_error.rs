@@ -87,16 +87,6 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
     if is_member_for_name(error) {
         told = with_member_hints(told, verb, render);
     }
-    if verb == "scale"
-        && argument_name(&context_value(error, ContextKind::InvalidArg)) == "--replicas"
-        && context_value(error, ContextKind::InvalidValue) == "0"
-    {
-        told.hints.extend(
-            stop_and_start(typed.value("name"))
-                .map(render)
-                .map(Text::from),
-        );
-    }
     if let Some(hint) = znode_hint(error, verb) {
         return told.hint(render(hint));
     }
@@ -142,30 +132,6 @@ pub(crate) fn usage_error(error: &clap::Error, program: &Command, words: &[OsStr
         }
         _ => told.hint(format!("see {path} --help")),
     }
-}
-
-/// Returns the commands that stop and start all servers. The Services stay, and with them the addresses.
-fn stop_and_start(name: Option<&str>) -> [Suggestion; 2] {
-    let name = name
-        .and_then(|it| value_parsers::ensemble(it).ok())
-        .unwrap_or_else(|| EnsembleName::third_party("NAME"));
-    let selector = labels::query(&labels::common(&name));
-    [
-        (
-            0,
-            "to stop the ensemble with its disks and addresses kept (an ephemeral one loses all \
-             its data)",
-        ),
-        (1, "to start it again"),
-    ]
-    .map(|(replicas, purpose)| {
-        command!(
-            "kubectl scale statefulset -l {} --replicas {}",
-            selector,
-            replicas
-        )
-        .purpose(purpose)
-    })
 }
 
 /// Returns whether `pod/NAME` or `statefulset/NAME` was refused as the name of an ensemble.
@@ -282,7 +248,10 @@ fn for_missing_verb(typed: &str) -> Option<Vec<Suggestion>> {
         "wait" => Some(vec![
             command!("kubectl zk status NAME --wait").purpose("to wait until it is healthy"),
         ]),
-        "stop" | "start" => Some(stop_and_start(None).into()),
+        "stop" | "start" => Some(vec![
+            command!("kubectl zk scale NAME --replicas 0").purpose("to stop it, and keep its data"),
+            command!("kubectl zk scale NAME --replicas N").purpose("to start it at its size"),
+        ]),
         _ => None,
     }
 }

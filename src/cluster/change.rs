@@ -21,6 +21,7 @@ pub(crate) mod seal_copy;
 pub(crate) mod secret_writes;
 pub(crate) mod server_creation_and_removal;
 pub(crate) mod service_ip_config_map;
+pub(crate) mod suspend;
 pub(crate) mod trials;
 pub(crate) mod update;
 pub(crate) mod write_desired_state;

@@ -146,7 +146,7 @@ impl<'a> Drive<'a> {
             state.borrow_mut().forecast = self.context.cluster.track_forecast(&seen);
             lease::check_conflict(self.context, &seen, goal, &self.attempt).await?;
             // `--force-conflicts` resets the replicas.
-            if !self.apply_options.force {
+            if !self.apply_options.force && !goal.starts_or_stops() {
                 incident_hints::require_started(&seen, self.attempt.action)?;
             }
             match simulate::plan(seen.clone(), Run::default(), &self.next) {

@@ -26,6 +26,7 @@ use crate::cluster::change::server_creation_and_removal::set_budget;
 use crate::cluster::change::server_creation_and_removal::start_servers;
 use crate::cluster::change::server_creation_and_removal::stateful_sets_of;
 use crate::cluster::change::service_ip_config_map::write_addresses;
+use crate::cluster::change::suspend::set_suspended;
 use crate::cluster::change::update;
 use crate::cluster::change::update::UpdateOutcome;
 use crate::cluster::change::update::apply_changed;
@@ -155,6 +156,8 @@ pub(crate) async fn perform(
         Step::Empty { server, force } => {
             outcome_of(delete_disk_and_pod(cluster, seen, *server, *force).await)
         }
+        Step::Suspend { servers } => outcome_of(set_suspended(cluster, seen, servers, true).await),
+        Step::Resume { servers } => outcome_of(set_suspended(cluster, seen, servers, false).await),
         Step::Stop { servers } => stop_servers(cluster, seen, desired, servers).await,
         Step::Remove { services, disks } => {
             remove_leftovers(cluster, seen, desired, services, disks, apply_options).await

@@ -13,11 +13,13 @@ use serde::Serialize;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
+use crate::ensemble::Size;
 use crate::ensemble::announcement::user_goal::UserGoal;
 use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
+use crate::ensemble::suggestion::scale_command;
 
 /// Seconds after its last renewal for which a change lease stays valid. This is longer than any
 /// single request may take.
@@ -125,6 +127,10 @@ pub(crate) enum ChangeDetail {
     NewDisks,
     /// `user passwd --superuser`
     SuperuserRotation,
+    /// `scale --replicas 0`
+    Stop,
+    /// `scale` to the size of a stopped ensemble, which has this many voters.
+    Start(u8),
     /// The other changes of `user`.
     User(UserGoal),
 }
@@ -252,6 +258,19 @@ impl ChangeGoal {
         }
     }
 
+    /// Creates the goal of starting a stopped ensemble of this size, or of stopping one. Like a
+    /// restart, it keeps the members and the settings.
+    pub(crate) fn start_or_stop(size: Option<Size>) -> Self {
+        Self {
+            detail: size.map_or(ChangeDetail::Stop, |it| ChangeDetail::Start(it.get())),
+            ..Self::of(Operation::Restart)
+        }
+    }
+
+    pub(crate) fn starts_or_stops(&self) -> bool {
+        matches!(self.detail, ChangeDetail::Stop | ChangeDetail::Start(_))
+    }
+
     /// Creates the goal of changing a user.
     pub(crate) fn of_user(goal: &UserGoal) -> Self {
         Self {
@@ -307,6 +326,8 @@ impl ChangeGoal {
                 return "the superuser is getting a new password".to_owned();
             }
             ChangeDetail::User(goal) => return goal.describe_progress(),
+            ChangeDetail::Stop => return "it is being stopped".to_owned(),
+            ChangeDetail::Start(_) => return "it is being started".to_owned(),
             ChangeDetail::Plain | ChangeDetail::NewDisks => {}
         }
         let named = if self.servers.is_empty() {
@@ -346,6 +367,8 @@ impl ChangeGoal {
                 return Some(command!("kubectl zk user passwd {} --superuser", name));
             }
             ChangeDetail::User(goal) => return Some(goal.command(name)),
+            ChangeDetail::Stop => return Some(scale_command(name, 0, 0)),
+            ChangeDetail::Start(voters) => return Some(scale_command(name, voters, 0)),
             ChangeDetail::Plain | ChangeDetail::NewDisks => {}
         }
         let verb = match self.verb {

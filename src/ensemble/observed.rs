@@ -248,6 +248,8 @@ pub(crate) struct Workload {
     pub(crate) ensemble: Option<String>,
     /// The desired number of pods; 1 unless someone scaled it.
     pub(crate) replicas: i32,
+    /// Whether `scale --replicas 0` has stopped the server.
+    pub(crate) is_suspended: bool,
     /// The template's revision, or `None` until the controller has observed the latest spec. This
     /// is not `currentRevision`, which never advances with `OnDelete`.
     pub(crate) revision: Option<String>,

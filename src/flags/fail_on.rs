@@ -44,7 +44,8 @@ impl ExitCodeFlags {
         let worst = self.fail_on.map(Severity::from);
         let found = |worst: Severity| health.findings.iter().any(|it| it.severity <= worst);
         let verdict = health.summary.verdict;
-        let lost = self.fail_on.is_some() && verdict == Verdict::NoQuorum;
+        let lost =
+            self.fail_on.is_some() && matches!(verdict, Verdict::NoQuorum | Verdict::Stopped);
         self.exit_code && verdict != Verdict::Healthy || lost || worst.is_some_and(found)
     }
 

@@ -11,6 +11,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::adoption::Adoption;
 use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
@@ -31,6 +32,8 @@ pub(crate) enum Verdict {
     /// So many voters are down or not serving that the rest cannot form a majority.
     #[schemars(rename = "no quorum")]
     NoQuorum,
+    /// `scale --replicas 0` has stopped all servers.
+    Stopped,
     /// Too few servers could be probed, or none reports the voters.
     Unknown,
 }
@@ -42,6 +45,7 @@ impl Verdict {
             Self::Healthy => "healthy",
             Self::Degraded => "degraded",
             Self::NoQuorum => "no quorum",
+            Self::Stopped => "stopped",
             Self::Unknown => "unknown",
         }
     }
@@ -101,6 +105,7 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
         None => may_serve.len() < quorum(voters) && !may_have_other_voters(seen),
     };
     let verdict = match seen.verify() {
+        _ if seen.is_suspended() => Verdict::Stopped,
         Ok(_) if is_unsealed(seen) => Verdict::Degraded,
         Ok(_) => Verdict::Healthy,
         Err(_) if seen.standalone().is_some() && seen.members.len() == 1 => Verdict::Healthy,
@@ -256,6 +261,12 @@ impl InSync {
 impl Summary {
     /// `healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure`
     pub(crate) fn line(&self) -> String {
+        if self.verdict == Verdict::Stopped {
+            return format!(
+                "stopped · {} · disks kept",
+                format_member_counts(self.voters, 0)
+            );
+        }
         if 0 < self.standalone {
             let (verdict, count) = (self.verdict.as_str(), self.standalone);
             return format!("{verdict} · {count} standalone servers · each has its own data");

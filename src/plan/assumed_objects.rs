@@ -40,6 +40,7 @@ pub(crate) fn of_steps(seen: &Observed, steps: &[Step], force: bool) -> (Actions
             Step::Stop { servers } | Step::Reconfigure { leave: servers, .. } => {
                 (servers.clone(), &[Action::Stop])
             }
+            Step::Suspend { servers } => (servers.clone(), &[Action::Stop, Action::ReuseDisk]),
             Step::Remove { disks, .. } => (
                 disks.clone(),
                 &[Action::DiscardDisk, Action::AwaitDiskDeletion],
@@ -57,6 +58,7 @@ pub(crate) fn of_steps(seen: &Observed, steps: &[Step], force: bool) -> (Actions
             | Step::Intend { .. }
             | Step::Budget { .. }
             | Step::Start { .. }
+            | Step::Resume { .. }
             | Step::Restate { .. }
             | Step::Barrier { .. }
             | Step::Grow { .. } => continue,

@@ -11,6 +11,7 @@ pub(crate) mod image_trial;
 pub(crate) mod move_disks;
 pub(crate) mod replace;
 pub(crate) mod restart;
+pub(crate) mod stop_and_start;
 pub(crate) mod unresponsive;
 pub(crate) mod update;
 

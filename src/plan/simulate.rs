@@ -167,6 +167,19 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
                 }
             }
         }
+        Step::Suspend { servers } | Step::Resume { servers } => {
+            let is_suspended = matches!(step, Step::Suspend { .. });
+            for member in seen
+                .members
+                .values_mut()
+                .filter(|it| servers.contains(&it.id))
+            {
+                (member.pod, member.probe) = (None, Probe::NotAsked);
+                if let Some(set) = &mut member.workload {
+                    (set.replicas, set.is_suspended) = ((!is_suspended).into(), is_suspended);
+                }
+            }
+        }
         Step::Remove { services, disks } => {
             seen.leaving.clear();
             seen.services.retain(|id| !services.contains(id));

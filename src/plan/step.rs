@@ -95,6 +95,16 @@ pub(crate) enum Step {
         /// The servers to stop.
         servers: BTreeSet<ServerId>,
     },
+    /// Scale the servers' StatefulSets to 0, which keeps their disks.
+    Suspend {
+        /// The servers to stop.
+        servers: BTreeSet<ServerId>,
+    },
+    /// Scale the StatefulSets of stopped servers to 1.
+    Resume {
+        /// The servers to start.
+        servers: BTreeSet<ServerId>,
+    },
     /// Mark pod templates with the annotation of `kubectl rollout restart`. No pod is restarted
     /// yet.
     Mark {
@@ -322,6 +332,8 @@ impl fmt::Display for Step {
             }
             Self::Barrier { .. } => f.write_str("check that the servers accept writes"),
             Self::Stop { servers: ids } => write!(f, "stop {}", named(ids)),
+            Self::Suspend { servers: ids } => write!(f, "stop {}, and keep the data", named(ids)),
+            Self::Resume { servers: ids } => write!(f, "start {}", named(ids)),
             Self::Mark { servers: ids } => write!(f, "mark {} for a restart", named(ids)),
             Self::Restart {
                 server,

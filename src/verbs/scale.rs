@@ -14,8 +14,10 @@ use crate::ensemble::Observed;
 use crate::ensemble::Size;
 use crate::ensemble::duration::duration;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
+use crate::ensemble::intent::voter_count::InvalidSize;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::plan::members::scale::Goal;
@@ -28,6 +30,7 @@ use crate::ui::Format;
 use crate::workflow::permissions::SCALE_NEEDS;
 use crate::workflow::scale;
 use crate::workflow::scale::ScaleOptions;
+use crate::workflow::scale::stop_and_start::StartOrStop;
 
 /// Examples and required permissions of `scale`. Permissions are listed in request order.
 pub(crate) const VERB: VerbSpec = VerbSpec {
@@ -44,6 +47,10 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "Scale to three voters and two observers",
             "scale zk --replicas 3 --observers 2",
         ),
+        (
+            "Stop all servers, and keep their data",
+            "scale zk --replicas 0",
+        ),
     ],
     needs: needs![SCALE_NEEDS, RECORD_CHANGE],
     formats: STEP_FORMATS,
@@ -55,15 +62,17 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// New servers copy the data before they vote. To scale down, the servers with the highest ids leave the ensemble and are then
 /// stopped, once the others run without them. Their disks are kept unless --delete-data is given. If interrupted, run the same
 /// command again to continue, or run it with the old number to go back.
+///
+/// --replicas 0 stops the ensemble and keeps its data. A scale to its size starts it again.
 #[derive(Args, Debug)]
 #[command(about = "Change the number of voting servers", long_about)]
 pub(crate) struct ScaleArgs {
     /// Name of the ensemble
     #[arg(value_parser = value_parsers::ensemble)]
     pub(crate) name: EnsembleName,
-    /// Number of voting servers, 1 to 9, preferably odd
-    #[arg(long, value_name = "N", required_unless_present = "observers")]
-    replicas: Option<Size>,
+    /// Number of voting servers, 1 to 9, preferably odd; 0 stops all servers
+    #[arg(long, value_name = "N", required_unless_present = "observers", value_parser = replicas)]
+    replicas: Option<Replicas>,
     /// Number of additional servers that serve clients but never vote [default: unchanged]
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MAX_OBSERVERS)))]
     observers: Option<u8>,
@@ -96,10 +105,35 @@ pub(crate) struct ScaleArgs {
     timeout: Duration,
 }
 
+/// The value of `--replicas`, which is `None` for 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Replicas(Option<Size>);
+
+fn replicas(text: &str) -> Result<Replicas, InvalidSize> {
+    let size = (text != "0").then(|| text.parse());
+    size.transpose().map(Replicas)
+}
+
 /// Scales the ensemble. Prompts for confirmation before removing servers or disks.
 pub(crate) async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> {
+    let stops = args.replicas == Some(Replicas(None));
+    if stops && (args.delete_data || args.observers.is_some() || args.current_replicas.is_some()) {
+        let text = "--replicas 0 stops all servers and keeps their disks, so it takes none of --observers, --current-replicas and --delete-data";
+        return Err(Error::new(Kind::Usage, text).hint("leave that flag out"));
+    }
     let first = require_managed(context, &args.name, "scale").await?;
     let goal = goal(&args, &first);
+    if stops || starts(&args, goal, &first) {
+        let change = StartOrStop {
+            context,
+            size: (!stops).then_some(goal.voters),
+            dry_run: args.dry_run,
+            output: &args.output,
+            timeout: args.timeout,
+        };
+        Box::pin(change.run(&first)).await?;
+        return Ok(Exit::Success);
+    }
     if let Some(advice) = goal.voters.even_size_warning() {
         context.ui.warning(&advice);
     }
@@ -123,13 +157,28 @@ pub(crate) async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, 
     Ok(Exit::Success)
 }
 
+/// Whether the goal is the size of an ensemble that is stopped, or whose stop or start is unfinished.
+fn starts(args: &ScaleArgs, goal: Goal, seen: &Observed) -> bool {
+    let mut sets = seen.members.values().filter_map(|it| it.workload.as_ref());
+    let is_stopped = seen.is_stopped()
+        || sets.any(|it| it.is_suspended)
+        || seen
+            .change
+            .as_ref()
+            .is_some_and(|it| it.aim.starts_or_stops());
+    is_stopped
+        && seen.ensemble().is_some_and(|it| it.roles() == goal.roles())
+        && args.current_replicas.is_none_or(|it| it == goal.voters)
+        && !args.delete_data
+}
+
 /// Sizes that are not given stay as they are.
 fn goal(args: &ScaleArgs, seen: &Observed) -> Goal {
     let current = seen.ensemble();
     let voters = current.map(|it| it.replicas).unwrap_or_default();
     let observers = current.map_or(0, |it| it.observers);
     Goal {
-        voters: args.replicas.unwrap_or(voters),
+        voters: args.replicas.and_then(|it| it.0).unwrap_or(voters),
         observers: args.observers.unwrap_or(observers),
         delete_data: args.delete_data,
     }

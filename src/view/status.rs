@@ -48,7 +48,7 @@ pub(crate) struct EnsembleStatus {
     pub(crate) name: String,
     /// The ensemble's namespace.
     pub(crate) namespace: String,
-    /// `healthy`, `degraded`, `no quorum` or `unknown`.
+    /// `healthy`, `degraded`, `no quorum`, `stopped` or `unknown`.
     #[schemars(with = "Verdict")]
     pub(crate) verdict: &'static str,
     /// A one-line summary of the verdict and the quorum.

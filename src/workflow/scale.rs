@@ -2,6 +2,7 @@
 //! It checks `--current-replicas`, asks for confirmation, and prints the hint on retained disks.
 
 mod connections;
+pub(crate) mod stop_and_start;
 
 use std::collections::BTreeSet;
 use std::time::Duration;

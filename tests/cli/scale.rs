@@ -5,6 +5,7 @@ mod disks;
 mod interrupted;
 mod quotas;
 mod refusals;
+mod stopped;
 
 use crate::fake::Outcome;
 use crate::fake::World;

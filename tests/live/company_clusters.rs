@@ -44,13 +44,15 @@ fn an_exempted_ensemble_starts_and_survives_a_night_without_pods() {
 
     let zk = namespace.ensemble("zk");
     let (addresses, written) = (zk.addresses(), zk.write(50));
-    let refusal = namespace.zk(&["scale", "zk", "--replicas=0"]).exits_with(2);
-    let [stop, start] = refusal.hinted().try_into().unwrap();
-    run(testbed::shell(&stop), None).ok();
-    await_until("the pods are gone", || {
-        !namespace.objects().iter().any(|it| it.starts_with("pod/"))
-    });
-    run(testbed::shell(&start), None).ok();
+    let retention = r#"{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"}}}"#;
+    namespace
+        .kubectl(&["patch", "statefulset/zk-server-1", "--patch", retention])
+        .ok();
+    let stopped = namespace.zk(&["scale", "zk", "--replicas=0", "--yes"]).ok();
+    assert!(stopped.starts_with("stopped"), "{stopped}");
+    assert!(!namespace.objects().iter().any(|it| it.starts_with("pod/")));
+    let refusal = namespace.zk(&["restart", "zk"]).exits_with(1);
+    run(testbed::shell(&refusal.hinted()[0]), None).ok();
     zk.await_no_findings();
     namespace.zk(&["update", "zk", "--label=a=b"]).ok();
     assert_eq!(zk.addresses(), addresses);

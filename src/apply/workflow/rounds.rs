@@ -142,7 +142,8 @@ struct Run<'a> {
     collisions: usize,
     /// Whether a scheduled run found its file applied when it first looked.
     is_repeated: Option<bool>,
-    /// Whether the user or a later release has called the run off, so that it writes nothing more.
+    /// Whether the user, a later release or a stopped ensemble has called the run off, so that it
+    /// writes nothing more.
     is_cancelled: bool,
     /// The objects for which this round uses its consent.
     consented: Option<BTreeSet<String>>,
@@ -322,6 +323,12 @@ impl Run<'_> {
             .inspect_err(|_| self.is_cancelled = true)?;
         let mode = self.mode(seen.as_ref());
         self.is_repeated.get_or_insert(mode.is_repeated);
+        if flags.scheduled && seen.as_ref().is_some_and(Observed::is_suspended) {
+            let text = format!("ensemble/{} is stopped, and is left as it is", file.name);
+            context.ui.status(&text);
+            self.is_cancelled = true;
+            return Ok(true);
+        }
         if let Some(seen) = &seen {
             if mode.is_repeated
                 && revert::is_unfinished(seen)

@@ -76,6 +76,8 @@ pub(crate) const CHANGE: &str = "kubectl-zk/change";
 pub(crate) const SECRETS: &str = "kubectl-zk/secrets";
 /// Pod annotation: a timestamp, written to make the kubelet update mounted Secrets.
 pub(crate) const REFRESHED: &str = "kubectl-zk/secrets-refreshed";
+/// StatefulSet annotation: `true` from when `scale --replicas 0` stops the server until it is started.
+pub(crate) const STOPPED: &str = "kubectl-zk/stopped";
 /// StatefulSet annotation: a timestamp in Unix seconds, written to make the controller retry.
 pub(crate) const RETRIED: &str = "kubectl-zk/retried";
 

@@ -4,6 +4,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeDetail;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Fact;
@@ -99,6 +100,7 @@ fn is_complete(goal: &ChangeGoal, seen: &Observed) -> bool {
     let old = |id: &ServerId| seen.members.get(id).is_some_and(Member::has_outdated_pod);
     match goal.verb {
         _ if goal.changes_logins() => false,
+        _ if goal.detail == ChangeDetail::Stop && seen.is_suspended() => true,
         Operation::Create if seen.unfinished_adoption().is_some() => false,
         Operation::Create => seen.sealed == Fact::Known(true) && settled(),
         Operation::Scale => !seen.is_scaling() && settled(),

@@ -44,6 +44,9 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
         uid: set.metadata.uid.clone().unwrap_or_default(),
         ensemble: selected_ensemble(set),
         replicas: replicas.unwrap_or(1),
+        is_suspended: replicas == Some(0)
+            && (set.metadata.annotations.as_ref())
+                .is_some_and(|it| it.contains_key(labels::STOPPED)),
         revision: status
             .filter(|it| is_newest(it))
             .and_then(|status| status.update_revision.clone()),

@@ -12,6 +12,7 @@ use crate::ensemble::intent::Storage;
 use crate::ensemble::observed::trouble::root_cause::RootCause;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::ensemble::suggestion::command;
+use crate::ensemble::suggestion::scale_command;
 use crate::health::finding::recreate_command;
 use crate::health::resource_limits;
 use crate::plan::incident::commands;
@@ -72,6 +73,18 @@ pub(super) fn stopped(seen: &Observed) -> Option<NextStep> {
     let (ids, names): (Vec<ServerId>, Vec<&String>) =
         stopped.map(|(id, it)| (id, &it.name)).unzip();
     ids.first()?;
+    if let Some(ensemble) = seen.ensemble().filter(|_| seen.is_suspended()) {
+        let start = scale_command(&seen.name, ensemble.replicas, 0);
+        let step = NextStep::new(
+            "the ensemble was stopped with scale --replicas 0",
+            "start it",
+        );
+        return Some(
+            step.command(start)
+                .summarizes(&["server-down", "scaled"])
+                .about(ids),
+        );
+    }
     let who = servers(ids.iter().copied());
     let cause = if seen.is_stopped() {
         "the ensemble is stopped, because its StatefulSets were scaled to 0".to_owned()

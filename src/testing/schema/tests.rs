@@ -73,10 +73,11 @@ fn words_are_spelled_alike() {
     use Verdict::Degraded;
     use Verdict::Healthy;
     use Verdict::NoQuorum;
+    use Verdict::Stopped;
     use Verdict::Unknown;
     let severities = [Critical, Warning, Info].map(Severity::as_str);
     assert_eq!(words::<Severity>(), severities);
-    let verdicts = [Healthy, Degraded, NoQuorum, Unknown].map(Verdict::as_str);
+    let verdicts = [Healthy, Degraded, NoQuorum, Stopped, Unknown].map(Verdict::as_str);
     assert_eq!(words::<Verdict>(), verdicts);
 }
 

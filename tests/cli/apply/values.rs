@@ -192,22 +192,6 @@ async fn values_without_the_expected_effect_get_a_warning() {
     assert_eq!(missed, [""; 0]);
 }
 
-#[test]
-fn no_replicas_leads_to_the_commands_that_stop_and_start() {
-    let line = ["scale", "--replicas", "0", "ensemble/db", "-n", "shop"];
-    let output = crate::subprocess::zk(&line).output().unwrap();
-    let stderr = String::from_utf8(output.stderr).unwrap();
-    assert_eq!(output.status.code(), Some(2));
-    for text in [
-        "instance=db,",
-        "--replicas 0 -n shop",
-        "--replicas 1 -n shop",
-        "ephemeral",
-    ] {
-        assert!(stderr.contains(text), "{stderr}");
-    }
-}
-
 #[tokio::test(start_paused = true)]
 async fn the_dashboard_has_the_fields_that_grafanas_schema_requires() {
     let outcome = applied("metrics: true")

@@ -81,9 +81,7 @@ pub(super) fn settings(spec: &Spec) -> Result<EnsembleFlags, Problem> {
 fn invalid_value(setting: &Setting, value: &str, why: &Text) -> Problem {
     let problem = Problem::new(why);
     if setting.name == REPLICAS && value == "0" {
-        return problem.hint(
-            "a file cannot stop an ensemble; `scale` with --replicas 0 prints the commands that do",
-        );
+        return problem.hint("a file cannot stop an ensemble; `scale` with --replicas 0 does");
     }
     let choices: Vec<&str> = setting.parser.choices().iter().map(|it| it.0).collect();
     with_meant_choice(problem, value, &choices)

@@ -183,4 +183,10 @@ impl Observed {
             .peekable();
         self.is_managed() && sets.peek().is_some() && sets.all(|it| it.replicas == 0)
     }
+
+    /// Whether the ensemble is stopped on purpose, by `scale --replicas 0`.
+    pub(crate) fn is_suspended(&self) -> bool {
+        let mut sets = self.members.values().filter_map(|it| it.workload.as_ref());
+        self.is_stopped() && sets.all(|it| it.is_suspended)
+    }
 }
