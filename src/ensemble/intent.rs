@@ -154,6 +154,9 @@ pub(crate) struct Ensemble {
     /// The adoption by which the ensemble took over another one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) adoption: Option<Box<Adoption>>,
+    /// Whether `delete` refuses.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub(crate) deletion_protection: bool,
 }
 
 /// The Kubernetes `imagePullPolicy`.

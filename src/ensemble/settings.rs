@@ -131,6 +131,7 @@ impl Ensemble {
             routing: Routing::default(),
             kept_config: KeptConfig::default(),
             adoption: None,
+            deletion_protection: false,
         }
     }
 

@@ -32,11 +32,14 @@ pub(crate) const INTENT: &str = "ensemble.json";
 pub(crate) const BEFORE: &str = "before.json";
 
 /// The newest format of settings. 0.1.2 and earlier releases know only format 1.
-pub(crate) const FORMAT: u32 = 3;
+pub(crate) const FORMAT: u32 = 4;
 
 /// Returns the oldest format that can hold these settings. A job whose plugin does not know it can
 /// neither read them nor back the ensemble up.
 pub(crate) fn format(ensemble: &Ensemble) -> u32 {
+    if ensemble.deletion_protection {
+        return 4;
+    }
     if ensemble.has_safeguards() {
         return 3;
     }

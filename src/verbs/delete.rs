@@ -39,6 +39,7 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::duration::duration;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::settings::servers::DELETION_PROTECTION;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
@@ -179,6 +180,7 @@ pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit,
     };
     let attempt = Attempt::of("delete");
     if let Some(seen) = &seen {
+        require_unprotected(seen)?;
         lease::check_conflict(context, seen, &goal, &attempt).await?;
         check_adoption(context, seen)?;
         if args.delete_data && !args.no_wait {
@@ -278,8 +280,10 @@ async fn delete(
         }))
     };
     let perform = async |lease: &ChangeLease<'_>| {
+        let now = observe(context.cluster, &args.name, ProbeOptions::default()).await;
+        now.iter().flatten().try_for_each(require_unprotected)?;
         lease.mark_begun();
-        let now = observe(context.cluster, &args.name, ProbeOptions::default()).await?;
+        let now = now?;
         if let Some(now) = &now {
             require_data_retained(context, now, args.delete_data, attempt).await?;
         }
@@ -303,6 +307,18 @@ fn warn_of_other_disks(context: &Context<'_>, seen: &Observed, objects: &[OwnedO
             claim.name
         ));
     }
+}
+
+fn require_unprotected(seen: &Observed) -> Result<(), Error> {
+    if !seen.ensemble().is_some_and(|it| it.deletion_protection) {
+        return Ok(());
+    }
+    let text = format!(
+        "cannot delete ensemble {}: it is protected against deletion",
+        seen.name
+    );
+    let change = seen.advice(&DELETION_PROTECTION.set("false"));
+    Err(Error::new(Kind::Refused, text).hint(text!("to remove the protection: {}", change)))
 }
 
 /// Fails if data that should be retained would be lost.

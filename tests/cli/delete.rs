@@ -360,3 +360,44 @@ async fn status_of_a_deleted_ensemble_leads_to_its_kept_disks() {
     let status = world.zk("status zk").await;
     assert!(!status.failed().stderr.contains("disks"), "{status}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_protected_ensemble_is_refused_until_the_printed_update() {
+    let world = World::with_zk().await;
+    let starts = crate::apply::pod_starts(&world);
+    world
+        .zk("update zk --deletion-protection")
+        .await
+        .succeeded();
+    assert_eq!(crate::apply::pod_starts(&world), starts);
+    world.api.reset();
+    let mut hint = String::new();
+    for flags in [
+        "--yes",
+        "--delete-data --yes",
+        "--dry-run",
+        "--yes --ignore-not-found",
+    ] {
+        let refused = world.zk(&format!("delete zk {flags}")).await;
+        let said = refused
+            .failed()
+            .stderr
+            .split_once("to remove the protection: ");
+        said.unwrap().1.trim().clone_into(&mut hint);
+    }
+    assert!(world.api.was_dry());
+    world.typed(&hint).await.succeeded();
+    world.zk("delete zk --yes").await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_daily_run_keeps_a_protection_that_its_file_lacks() {
+    let world = crate::apply::applied("").await;
+    world
+        .zk("update zk --deletion-protection")
+        .await
+        .succeeded();
+    crate::apply::apply(&world, "", "--scheduled").await;
+    let refused = world.zk("delete zk --yes").await;
+    assert!(refused.failed().stderr.contains("protected"), "{refused}");
+}

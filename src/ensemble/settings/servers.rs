@@ -13,6 +13,7 @@ pub(crate) const IMAGE: Name = Name::of("image");
 pub(crate) const STORAGE: Name = Name::of("storage");
 pub(crate) const STORAGE_CLASS: Name = Name::of("storage-class");
 pub(crate) const EPHEMERAL: Name = Name::of("ephemeral");
+pub(crate) const DELETION_PROTECTION: Name = Name::with_equals("deletion-protection");
 pub(crate) const CPU: Name = Name::of("cpu");
 pub(crate) const CPU_LIMIT: Name = Name::of("cpu-limit");
 pub(crate) const MEMORY: Name = Name::of("memory");

@@ -24,6 +24,7 @@ use crate::ensemble::settings::definition::Reset;
 use crate::ensemble::settings::definition::SERVER;
 use crate::ensemble::settings::definition::Secrecy;
 use crate::ensemble::settings::definition::Setting;
+use crate::ensemble::settings::parser::BOOLEAN;
 use crate::ensemble::settings::parser::Choice;
 use crate::ensemble::settings::parser::Confidential;
 use crate::ensemble::settings::parser::Dependent;
@@ -34,6 +35,7 @@ use crate::ensemble::settings::servers::CONFIG;
 use crate::ensemble::settings::servers::CPU;
 use crate::ensemble::settings::servers::CPU_LIMIT;
 use crate::ensemble::settings::servers::DEFAULT_IMAGE;
+use crate::ensemble::settings::servers::DELETION_PROTECTION;
 use crate::ensemble::settings::servers::EPHEMERAL;
 use crate::ensemble::settings::servers::HEAP;
 use crate::ensemble::settings::servers::IMAGE;
@@ -177,6 +179,19 @@ pub(super) const SETTINGS: &[Setting] = &[
         reset: Reset::Unsupported,
         secrecy: Secrecy::Public,
         effect: |_, _| Disrupts,
+        controls: &[],
+    },
+    Setting {
+        name: DELETION_PROTECTION,
+        kind: Kind::Boolean,
+        flag: Flag::new(SERVER, "BOOL", "Make `delete` refuse").alone_means("true"),
+        parser: &Choice(BOOLEAN, |it, is_on| it.deletion_protection = is_on),
+        default: Some("false"),
+        value: |it| json!(it.deletion_protection.then_some(true)),
+        reset: Reset::Unsupported,
+        secrecy: Secrecy::Public,
+        // A repeated `apply` must not remove a protection that a person has added.
+        effect: |_, new| Disrupts.when(!new.deletion_protection),
         controls: &[],
     },
     Setting {
