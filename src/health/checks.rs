@@ -245,6 +245,7 @@ registry! {
         check(&volumes::DATA_IN_PODS, Planned, Checked, Any).when(&volumes::DIRECTORY_PRECONDITIONS),
         check(&disk_risks::DISKS_ON_ONE_NODE, Outside, Harmless, Any).when(&disk_risks::NODE_PRECONDITIONS),
         check(&disk_risks::RESTORED_DISK, Outside, Harmless, Any),
+        check(&backups::NO_BACKUPS, Planned, Harmless, Any),
     ]
     { title: "Load and surroundings", is_of_status: false, is_of_hand_made: false } [
         check(&heap::HEAP_OVER_LIMIT, Planned, Checked, Any)

@@ -60,6 +60,22 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).with_fix(seen.name.backup_now_command(seen.now))]
 }
 
+pub(crate) const NO_BACKUPS: Rule = Rule {
+    id: "no-backups",
+    severity: Severity::Info,
+    fine: "backups are scheduled",
+    sees: &[Source::Backups],
+    check: no_backups,
+};
+
+fn no_backups(seen: &Observed) -> Vec<Case> {
+    let lacks_them = seen.ensemble().is_some_and(|it| !it.is_ephemeral())
+        && seen.inspection.backups.is(&None)
+        && !seen.has_backup_schedule();
+    let what = "no backups are scheduled; `backup --schedule` sets them up";
+    Vec::from_iter(lacks_them.then(|| Case::new(what)))
+}
+
 pub(crate) const BACKUP_ACCESS: Rule = Rule {
     id: "backup-access",
     severity: Severity::Warning,
@@ -169,6 +185,18 @@ mod tests {
             made,
             ..Backups::default()
         })
+    }
+
+    #[test]
+    fn the_lack_of_a_schedule_is_reported_once_it_is_known() {
+        let mut seen = fixture::ensemble(3, 3);
+        let mut found = |backups| {
+            seen.inspection.backups = backups;
+            finding_lines(&NO_BACKUPS, &seen).concat()
+        };
+        assert!(found(Fact::Known(None)).starts_with("no-backups: no backups are scheduled"));
+        assert_eq!(found(Fact::Unknown), "");
+        assert_eq!(found(Fact::Known(Some(Backups::default()))), "");
     }
 
     #[test]
