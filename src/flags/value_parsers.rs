@@ -74,6 +74,14 @@ pub(crate) fn namespace(text: &str) -> Result<String, &'static str> {
     is_one.then(|| text.to_owned()).ok_or(NOT_A_NAMESPACE)
 }
 
+/// Unlike for `--namespace`, an empty value is an error, so that an unset variable misplaces no secret.
+pub(crate) fn secret_namespace(text: &str) -> Result<String, &'static str> {
+    if text.is_empty() {
+        return Err("expected the name of a namespace");
+    }
+    namespace(text)
+}
+
 pub(crate) fn at_least_one(text: &str) -> Result<NonZeroU32, &'static str> {
     text.parse().map_err(|_| "expected a number, 1 or more")
 }

@@ -2,6 +2,7 @@
 //! software expects. It has the flags and their defaults. `in_cluster`, `external` and
 //! `third_party` find the addresses, and `tools::view::connection` renders the formats of `--for`.
 
+mod application_secret;
 mod certificate_check;
 mod chroot;
 mod endpoint_session;
@@ -71,6 +72,10 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
             "Print Kafka's settings for TLS and a login",
             "connection-string zk --for kafka --login kafka --tls-dir /etc/kafka/zk",
         ),
+        (
+            "Give an application's namespace a Secret with its address and login",
+            "connection-string zk --login shop --chroot /shop --secret-namespace shop",
+        ),
     ],
     needs: &[
         required("services", "list", "the Services of clients and servers"),
@@ -119,7 +124,7 @@ pub(crate) struct ConnectionStringArgs {
     /// Create the missing znodes of the chroot, with an ACL that lets everyone change them
     #[arg(long, requires = "chroot")]
     create_chroot: bool,
-    /// Only show whether --create-chroot would create a znode
+    /// Only show what --create-chroot or --secret-namespace would write
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
     /// The cluster's domain, to append to the Services' names: cluster.local
@@ -128,6 +133,9 @@ pub(crate) struct ConnectionStringArgs {
     /// Print it in this client's configuration format
     #[arg(long = "for", value_enum, value_name = "FORM")]
     form: Option<ClientFormat>,
+    /// Store it as a Secret in this namespace, with the password of --login, instead of printing it
+    #[arg(long, value_name = "NAMESPACE", value_parser = value_parsers::secret_namespace, conflicts_with_all = ["form", "output", "show_password"])]
+    secret_namespace: Option<String>,
     /// Open a session through every address first, and check its certificate; print nothing if one
     /// fails
     #[arg(long)]
@@ -241,8 +249,14 @@ struct Resolved {
 /// # Errors
 /// The ensemble does not exist, has no address of the requested kind, or fails verification.
 /// Nothing is printed in these cases.
-pub(crate) async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Exit, Error> {
+pub(crate) async fn run(
+    context: &Context<'_>,
+    mut args: ConnectionStringArgs,
+) -> Result<Exit, Error> {
     validate_args(&args)?;
+    if args.secret_namespace.is_some() {
+        (args.form, args.security.show_password) = (Some(ClientFormat::Secret), true);
+    }
     let began = Instant::now();
     let (found, intent) = futures::join!(
         Box::pin(resolve(context, &args)),
@@ -262,7 +276,15 @@ pub(crate) async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Re
     }
     found.string.chroot = chroot;
     context.print_api_warnings();
-    context.ui.data(&text)?;
+    if let Some(namespace) = &args.secret_namespace {
+        let (string, client) = (&found.string, &security.client);
+        Box::pin(application_secret::write(
+            context, &args, namespace, string, client,
+        ))
+        .await?;
+    } else {
+        context.ui.data(&text)?;
+    }
     let admitted = match intent {
         Ok((Intent::Known(it), _)) => {
             Some(it.describe_admitted_clients(&context.cluster.namespace))

@@ -214,6 +214,9 @@ pub(crate) fn is_object_name(text: &str) -> bool {
 /// because the user manages them.
 pub(crate) const MONITORS: &str = "kubectl-zk/monitors";
 
+/// Annotation of an application's Secret: the ensemble whose address it has, as `NAMESPACE/NAME`.
+pub(crate) const CONNECTS_TO: &str = "kubectl-zk/connects-to";
+
 /// The label of the history with the ensemble's name. It lacks the ensemble's own labels, because
 /// it is no part of the ensemble's state.
 pub(crate) const HISTORY_OF: &str = "kubectl-zk/history-of";

@@ -59,7 +59,7 @@ pub(super) struct ClientArgs {
     #[arg(long, value_name = "SECRET", value_parser = values::object_name)]
     secret_name: Option<String>,
     /// Namespace of the Secret. Outside the ensemble's, no other command renews or deletes it
-    #[arg(long, value_name = "NAMESPACE", value_parser = namespace)]
+    #[arg(long, value_name = "NAMESPACE", value_parser = value_parsers::secret_namespace)]
     secret_namespace: Option<String>,
     /// Print the Secret as YAML, with its private key, instead of storing it
     #[arg(long, conflicts_with = "secret")]
@@ -70,14 +70,6 @@ pub(super) struct ClientArgs {
     /// Only check the destination, and neither write nor print a key
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
-}
-
-/// Unlike for `--namespace`, an empty value is an error, so that an unset variable misplaces no key.
-fn namespace(text: &str) -> Result<String, &'static str> {
-    if text.is_empty() {
-        return Err("expected the name of a namespace");
-    }
-    value_parsers::namespace(text)
 }
 
 pub(super) async fn run(

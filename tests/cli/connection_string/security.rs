@@ -590,3 +590,50 @@ async fn plaintext_is_advised_only_where_it_works() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_application_gets_a_secret_in_its_own_namespace() {
+    let world = created("--sasl").await;
+    let line = "connection-string zk --login app --secret-namespace shop";
+    let key = ("secrets".into(), "shop".into(), "zk-connection-app".into());
+    world.api.reset();
+    for mode in ["client", "server"] {
+        world
+            .zk(&format!("{line} --dry-run={mode}"))
+            .await
+            .succeeded();
+    }
+    assert!(world.api.was_dry());
+    for (flags, done) in [
+        ("", "created"),
+        ("", "unchanged"),
+        ("--chroot /shop", "configured"),
+    ] {
+        let outcome = world.zk(&format!("{line} {flags}")).await;
+        assert_eq!(
+            outcome.succeeded().stdout,
+            format!("secret/zk-connection-app {done}\n")
+        );
+        assert!(!outcome.stderr.contains("hunter2"), "{outcome}");
+    }
+    world.api.store(|store| {
+        let secret = store.objects.get_mut(&key).unwrap();
+        let text = |key: &str| {
+            let bytes: k8s_openapi::ByteString =
+                serde_json::from_value(secret["data"][key].clone()).unwrap();
+            String::from_utf8(bytes.0).unwrap()
+        };
+        assert_eq!(text("ZOOKEEPER"), "zk-client.default.svc:2181/shop");
+        assert_eq!(text("ZOOKEEPER_PASSWORD"), r#"hunter2"<\$"#);
+        assert!(text("jaas.conf").contains(r#"password="hunter2\"<\\$""#));
+        secret["metadata"]["annotations"]["kubectl-zk/connects-to"] = "other/zk".into();
+    });
+    let refused = world.zk(line).await;
+    assert!(
+        refused
+            .failed()
+            .stderr
+            .contains("kubectl delete secret zk-connection-app -n shop"),
+        "{refused}"
+    );
+}
