@@ -104,7 +104,7 @@ pub(crate) struct Globals {
         hide_default_value = true
     )]
     pub(crate) color: ColorChoice,
-    /// Print only the requested output
+    /// Print only the requested output, warnings and errors
     #[arg(short = 'q', long, global = true)]
     pub(crate) quiet: bool,
     /// Answer yes to all prompts

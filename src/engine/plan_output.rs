@@ -59,10 +59,12 @@ pub(crate) async fn print_result(
 ) -> Result<(), Error> {
     let DriveResult { seen, steps } = result;
     print_summary(context, seen, result_word(steps, what));
-    if output.is_human_readable() {
-        print_view(context, output, &final_status(context, seen).await)
-    } else {
+    if !output.is_human_readable() {
         print_view(context, output, &StepsView::new(seen, steps.clone(), false))
+    } else if matches!(output, Format::Table) && context.ui.options.quiet {
+        Ok(())
+    } else {
+        print_view(context, output, &final_status(context, seen).await)
     }
 }
 

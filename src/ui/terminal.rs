@@ -37,7 +37,7 @@ use crate::ui::terminal::test_capture::Capture;
 pub struct UiOptions {
     /// `--color`.
     pub(crate) color: ColorChoice,
-    /// `--quiet`: no status and no progress. Warnings, hints, errors and prompts stay.
+    /// `--quiet`: no status, no progress and no table after a change. Warnings, hints, errors and prompts stay.
     pub(crate) quiet: bool,
     /// `--yes`: confirms every prompt.
     pub(crate) yes: bool,

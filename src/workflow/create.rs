@@ -233,7 +233,7 @@ async fn finish(
     if options
         .output
         .as_ref()
-        .is_some_and(Format::is_human_readable)
+        .is_some_and(|it| it.is_human_readable() && !context.ui.options.quiet)
     {
         let view = final_status(context, &seen).await;
         let text = render(

@@ -321,3 +321,16 @@ async fn a_reused_directory_leads_to_a_deletion_of_its_data() {
         None
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_quiet_change_prints_only_what_was_asked_for() {
+    let world = World::default();
+    for line in ["create zk -q", "scale zk --replicas 5 -q", "restart zk -q"] {
+        let outcome = world.zk(line).await;
+        assert_eq!([&outcome.succeeded().stdout, &outcome.stderr], ["", ""]);
+    }
+    assert_eq!(
+        world.zk("restart zk -q -o name").await.stdout,
+        "ensemble/zk\n"
+    );
+}
