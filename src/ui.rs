@@ -5,6 +5,7 @@
 //! `terminal::progress`. All of them sanitise text with `terminal::escape`.
 
 pub(crate) mod format;
+pub(crate) mod line_editor;
 pub(crate) mod live_table;
 pub(crate) mod terminal;
 

@@ -13,15 +13,11 @@ use crate::cli::complete::cursor;
 use crate::cli::meant_command::flag_synonym;
 use crate::cli::meant_command::missing_flag;
 use crate::cli::meant_command::mistaken_exec;
-use crate::ensemble::EnsembleName;
-use crate::ensemble::intent::labels;
 use crate::ensemble::suggestion::Suggestion;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::value_parsers;
 use crate::flags::value_parsers::ensemble_or_member;
-use crate::text::Text;
 use crate::text::ToText as _;
 use crate::text::wording::Wording;
 use crate::ui::FormatError;
@@ -38,7 +34,7 @@ const VERB_SYNONYMS: [(&str, &str); 4] = [
 ];
 
 const EPHEMERAL_ZNODE_HINT: &str = "an ephemeral znode would end with this command's session; \
-    --ttl and --container let ZooKeeper delete a znode later";
+    `shell` keeps its session, and its `create` has this flag";
 
 const IMMUTABLE_HINT: &str =
     "it is fixed at creation: create another ensemble under a different name";
@@ -382,8 +378,8 @@ fn znode_hint(error: &clap::Error, verb: &str) -> Option<Suggestion> {
         _ => return None,
     };
     let command = match typed.as_str() {
-        "shell" | "cli" | "zkcli" | "zkCli" | "zkCli.sh" => {
-            return Some(command!("kubectl zk znode --help").purpose("to read and change znodes"));
+        "cli" | "zkcli" | "zkCli" | "zkCli.sh" => {
+            return Some(command!("kubectl zk shell NAME").purpose("to read and change znodes"));
         }
         "ls" | "tree" | "get" | "set" | "create" | "edit" | "rm" | "cp" | "find" | "du"
         | "watch" => &typed,

@@ -18,6 +18,7 @@ use std::sync::PoisonError;
 use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering;
 
+use tokio::sync::mpsc::Receiver;
 use tokio::time::Instant;
 
 use crate::text::Text;
@@ -307,6 +308,14 @@ impl Ui {
     pub(crate) fn screen_height(&self) -> Option<usize> {
         self.stdout_is_terminal()
             .then(|| self.screen().console.height())
+    }
+
+    pub(crate) fn input_lines(&self) -> io::Result<Receiver<io::Result<String>>> {
+        self.screen().console.lines()
+    }
+
+    pub(crate) fn stdin_is_terminal(&self) -> bool {
+        self.screen().console.is_terminal(Stream::In)
     }
 
     pub(crate) fn stdout_is_terminal(&self) -> bool {

@@ -1,6 +1,7 @@
 //! `znode`: reads and changes the znodes of a running ensemble.
 //! It has the subcommands, their permissions and their dispatch; their flags are in `args`.
-//! `znode::workflow` does the work, and `znode::view` renders the output.
+//! `znode::workflow` does the work, and `znode::view` renders the output. The verb `shell` runs the
+//! same subcommands, so it is the module `shell` here.
 
 mod acl;
 mod args;
@@ -11,12 +12,14 @@ mod list;
 pub(crate) mod path_completion;
 mod quota;
 mod read;
+pub(crate) mod shell;
 mod usage;
 mod version_flag;
 
 use clap::Args;
 use clap::Subcommand;
 use futures::FutureExt as _;
+use futures::future::LocalBoxFuture;
 
 use crate::archive::server_logs::READ_LOGS_NEEDS;
 use crate::cluster::observe::minimal_pod_observation::observe_pods;
@@ -318,8 +321,31 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
         ..flags.clone()
     };
     let client = &mut ZnodeClient::new(context, seen, flags, workload);
+    let work = execute(client, &command);
+    // A prompt or an editor could not be interrupted once signals are handled, so such commands handle them later.
+    let may_prompt = workload == Workload::Writes || matches!(command, ZnodeCommand::Cp(_));
+    let result = if may_prompt {
+        work.await
+    } else {
+        interruptible(work).await
+    };
+    client.close().await;
+    let is_watch = matches!(command, ZnodeCommand::Watch(_));
+    match result {
+        // A signal is the ordinary end of a watch.
+        Err(error) if is_watch && matches!(error.kind, Kind::Interrupted | Kind::Terminated) => {
+            Ok(error.exit())
+        }
+        result => result.map(|()| Exit::Success),
+    }
+}
+
+fn execute<'a>(
+    client: &'a mut ZnodeClient<'_>,
+    command: &'a ZnodeCommand,
+) -> LocalBoxFuture<'a, Result<(), Error>> {
     client.is_dry_run = command.is_dry_run();
-    let work = match &command {
+    match command {
         ZnodeCommand::Ls(it) => list::ls(client, it).boxed_local(),
         ZnodeCommand::Tree(it) => list::tree(client, it).boxed_local(),
         ZnodeCommand::Get(it) => read::get(client, it).boxed_local(),
@@ -338,21 +364,5 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
         ZnodeCommand::Quota(QuotaCommand::Get(it)) => quota::get(client, it).boxed_local(),
         ZnodeCommand::Quota(QuotaCommand::Set(it)) => quota::set(client, it).boxed_local(),
         ZnodeCommand::Quota(QuotaCommand::Rm(it)) => quota::rm(client, it).boxed_local(),
-    };
-    // A prompt or an editor could not be interrupted once signals are handled, so such commands handle them later.
-    let may_prompt = workload == Workload::Writes || matches!(command, ZnodeCommand::Cp(_));
-    let result = if may_prompt {
-        work.await
-    } else {
-        interruptible(work).await
-    };
-    client.close().await;
-    let is_watch = matches!(command, ZnodeCommand::Watch(_));
-    match result {
-        // A signal is the ordinary end of a watch.
-        Err(error) if is_watch && matches!(error.kind, Kind::Interrupted | Kind::Terminated) => {
-            Ok(error.exit())
-        }
-        result => result.map(|()| Exit::Success),
     }
 }

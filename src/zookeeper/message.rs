@@ -122,10 +122,14 @@ pub enum CreateMode {
     EphemeralSequential,
 }
 
-/// The kinds of znode that outlive the session which creates them.
+/// The kinds of znode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ZnodeKind {
     Persistent {
+        sequential: bool,
+    },
+    /// It ends with the session that creates it.
+    Ephemeral {
         sequential: bool,
     },
     /// The leader deletes it after its last child.
@@ -148,6 +152,7 @@ impl ZnodeKind {
         // `org.apache.zookeeper.CreateMode.toFlag`.
         let (operation, flags) = match self {
             Self::Persistent { sequential } => (("create", 1), 2 * i32::from(sequential)),
+            Self::Ephemeral { sequential } => (("create", 1), 1 + 2 * i32::from(sequential)),
             Self::Container => (("createContainer", 19), 4),
             Self::Ttl { sequential, .. } => (("createTTL", 21), 5 + i32::from(sequential)),
         };

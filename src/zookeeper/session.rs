@@ -224,6 +224,17 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         }
     }
 
+    /// Pings the server until the connection fails. It gives up on a silent server while there is
+    /// still time to resume the session at another. It is safe to cancel.
+    pub(crate) async fn idle(&mut self) {
+        while self.usable {
+            let frame = self
+                .receive("ping", Instant::now(), self.timeout() / 2)
+                .await;
+            self.usable = frame.is_ok();
+        }
+    }
+
     /// Returns the next frame and its xid.
     async fn receive(
         &mut self,

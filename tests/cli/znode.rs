@@ -12,6 +12,7 @@ mod output;
 mod quotas;
 mod remove;
 mod scripts;
+mod shell;
 mod watch;
 
 use std::fmt::Write as _;

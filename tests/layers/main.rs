@@ -90,6 +90,7 @@ const ONE_PLACE: &[(&str, &str)] = &[
     ("stderr()", "ui"),
     ("comfy_table", "ui/format/table.rs"),
     ("ratatui::", "ui/live_table.rs"),
+    ("rustyline::", "ui/line_editor.rs"),
     ("lease::acquire", "workflow/change.rs"),
     ("kube::", "cluster"),
     ("object_store::", "cluster/bucket"),

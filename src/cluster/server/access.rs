@@ -43,6 +43,8 @@ pub(crate) struct Access<'a> {
     tls: Option<&'a Tls>,
     deadline: Duration,
     login: Option<&'a Login>,
+    /// The session to ask for. Its `deadline` is not used.
+    session: Option<&'a ConnectOptions>,
     /// Whether the server also has the TLS port of a managed ensemble.
     has_tls_port: bool,
 }
@@ -115,6 +117,7 @@ impl<'a> Access<'a> {
             tls: observed.and_then(|pod| pod.tls.as_ref()),
             deadline,
             login: None,
+            session: None,
             has_tls_port: observed.is_some_and(|pod| pod.security.tls.is_on()),
         }
     }
@@ -168,6 +171,11 @@ impl<'a> Access<'a> {
             Some(tls) => server.with_client_port(TLS_CLIENT_PORT).with_tls(Some(tls)),
             None => server,
         }
+    }
+
+    /// Asks for a session with another timeout, or resumes one.
+    pub(crate) fn with_session(self, session: Option<&'a ConnectOptions>) -> Self {
+        Self { session, ..self }
     }
 
     /// Switches to the TLS port of a managed server, if it has one.
@@ -309,7 +317,7 @@ impl<'a> Access<'a> {
     ) -> Result<ServerSession, SessionError> {
         let options = ConnectOptions {
             deadline: self.deadline,
-            ..ConnectOptions::default()
+            ..self.session.cloned().unwrap_or_default()
         };
         let mut session = Session::connect(stream, &options).await?;
         if let Some(password) = self.login.and_then(|it| it.sasl.as_ref()) {

@@ -6,7 +6,12 @@ use std::io::IsTerminal as _;
 use std::io::Stdout;
 use std::io::Write as _;
 
+use tokio::sync::mpsc::Receiver;
+
 use crate::ui::terminal::test_capture::Capture;
+
+/// The most lines of stdin that are read before they are needed.
+const READ_AHEAD: usize = 1024;
 
 /// A standard stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,6 +59,23 @@ impl Console {
             }
             Self::Memory(capture) => Ok(capture.read_line()),
         }
+    }
+
+    /// Returns the lines of stdin as they arrive. A thread reads them, so that waiting blocks nothing.
+    pub(crate) fn lines(&self) -> io::Result<Receiver<io::Result<String>>> {
+        let (sender, lines) = tokio::sync::mpsc::channel(READ_AHEAD);
+        match self {
+            Self::Process(_) => drop(std::thread::Builder::new().spawn(move || {
+                let mut all = io::stdin().lines();
+                all.all(|line| sender.blocking_send(line).is_ok())
+            })?),
+            Self::Memory(capture) => {
+                for line in capture.take_answers() {
+                    sender.try_send(Ok(line)).map_err(io::Error::other)?;
+                }
+            }
+        }
+        Ok(lines)
     }
 
     pub(crate) fn is_terminal(&self, stream: Stream) -> bool {

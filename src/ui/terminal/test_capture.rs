@@ -71,6 +71,10 @@ impl Capture {
         self.memory().answers.pop_front().unwrap_or_default()
     }
 
+    pub(crate) fn take_answers(&self) -> VecDeque<String> {
+        std::mem::take(&mut self.memory().answers)
+    }
+
     pub(crate) fn is_terminal(&self) -> bool {
         self.memory().terminal.is_some()
     }

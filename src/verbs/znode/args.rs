@@ -195,6 +195,9 @@ pub(super) struct CreateArgs {
     /// Create a container, which ZooKeeper deletes after its last child
     #[arg(long, conflicts_with_all = ["sequential", "ttl"])]
     pub(super) container: bool,
+    /// Only a shell has `--ephemeral`.
+    #[arg(skip)]
+    pub(super) is_ephemeral: bool,
     /// Let ZooKeeper delete the znode once it is childless and unchanged for this long
     #[arg(long, value_name = "DURATION", value_parser = ttl)]
     pub(super) ttl: Option<i64>,
@@ -423,7 +426,7 @@ pub(super) fn znode_path(text: &str) -> Result<ZnodePath, String> {
 }
 
 /// Rejects a trailing slash, so that `/app/$NAME` with an empty variable never stands for `/app`.
-fn exact_znode_path(text: &str) -> Result<ZnodePath, String> {
+pub(super) fn exact_znode_path(text: &str) -> Result<ZnodePath, String> {
     text.parse()
         .map_err(|why| format!("invalid znode path {text:?}: {why}"))
 }

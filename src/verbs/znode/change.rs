@@ -62,6 +62,7 @@ pub(super) async fn create(client: &mut ZnodeClient<'_>, args: &CreateArgs) -> R
             sequential,
             milliseconds,
         },
+        None if args.is_ephemeral => ZnodeKind::Ephemeral { sequential },
         None if args.container => ZnodeKind::Container,
         None => ZnodeKind::Persistent { sequential },
     };

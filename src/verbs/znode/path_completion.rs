@@ -70,7 +70,7 @@ pub(crate) fn complete<'a>(
     })
 }
 
-async fn matching_children(
+pub(super) async fn matching_children(
     session: &mut ServerSession,
     parent: &ZnodePath,
     begun: &str,

@@ -22,7 +22,12 @@ pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &ReadArgs) -> Result
     let ui = client.context.ui;
     let (data, stat) = client.data(&args.path).await?;
     match data.as_deref() {
-        data if !ui.stdout_is_terminal() => ui.bytes(data.unwrap_or_default())?,
+        data if !ui.stdout_is_terminal() => {
+            let data = data.unwrap_or_default();
+            // A script's next output would continue the line.
+            let is_open = client.is_in_shell() && !data.ends_with(b"\n");
+            ui.bytes(&[data, if is_open { b"\n" } else { b"" }].concat())?;
+        }
         None => ui.status("the data is null"),
         Some([]) => ui.status("the data is empty"),
         Some(data) => {

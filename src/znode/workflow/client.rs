@@ -1,4 +1,7 @@
 //! The session of a `znode` command. It is opened on first use, and again after a long pause such as a pager.
+//! `kept_session` has the other kind, which lasts for a whole shell.
+
+mod kept_session;
 
 use std::time::Duration;
 
@@ -18,6 +21,7 @@ use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::text::Text;
+use crate::ui::line_editor::LineEditor;
 use crate::znode::flags::SessionFlags;
 use crate::znode::workflow::errors;
 use crate::znode::workflow::errors::Action;
@@ -51,6 +55,15 @@ pub(crate) struct ZnodeClient<'a> {
     /// The server of the last session.
     pub(crate) pod: Pod,
     session: Option<ServerSession>,
+    shell: Option<Shell<'a>>,
+}
+
+/// What a client needs that serves many commands in one session.
+struct Shell<'a> {
+    /// The terminal, unless the commands come from a script.
+    editor: Option<&'a LineEditor>,
+    /// Whether the session has expired, and the user has yet to be told.
+    has_expired: bool,
 }
 
 impl<'a> ZnodeClient<'a> {
@@ -70,6 +83,7 @@ impl<'a> ZnodeClient<'a> {
             credentials: None,
             pod: Pod::default(),
             session: None,
+            shell: None,
         }
     }
 
@@ -95,6 +109,7 @@ impl<'a> ZnodeClient<'a> {
     pub(crate) async fn session(&mut self) -> Result<&mut ServerSession, Error> {
         let session = match self.session.take_if(|it| it.is_fresh()) {
             Some(session) => session,
+            None if self.shell.is_some() => self.resume().boxed_local().await?,
             None => self.connect().boxed_local().await?,
         };
         Ok(self.session.insert(session))
@@ -134,9 +149,9 @@ impl<'a> ZnodeClient<'a> {
         Ok(session)
     }
 
-    /// Closes the session. If that fails, the session expires.
+    /// Closes the session, unless it is a shell's. If that fails, the session expires.
     pub(crate) async fn close(&mut self) {
-        if let Some(session) = self.session.take() {
+        if let Some(session) = self.session.take_if(|_| self.shell.is_none()) {
             drop(tokio::time::timeout(CLOSE_TIMEOUT, session.close()).await);
         }
     }
@@ -281,16 +296,28 @@ impl<'a> ZnodeClient<'a> {
 
     /// Asks before a change. `action` is the beginning of the question.
     pub(crate) async fn confirm(&mut self, action: &str) -> Result<(), Error> {
-        let Context { ui, cluster } = self.context;
-        if !ui.options.yes {
-            // The session would expire while the user considers the prompt.
-            self.close().await;
-        }
+        let cluster = self.context.cluster;
         let question = format!(
             "{action} of ensemble {} in namespace {}, context {}?",
             self.seen.name, cluster.namespace, cluster.context
         );
-        self.context.confirm(&question, "changed")
+        self.ask(&question).await
+    }
+
+    /// Fails unless the user agrees.
+    pub(crate) async fn ask(&mut self, question: &str) -> Result<(), Error> {
+        if self.context.ui.has_consent() {
+            return Ok(());
+        }
+        if let Some(editor) = self.shell.as_ref().and_then(|it| it.editor) {
+            let agrees = self.while_waiting(editor.confirm(question)).await;
+            return agrees
+                .then_some(())
+                .ok_or_else(|| Error::declined("changed"));
+        }
+        // The session would expire while the user considers the prompt.
+        self.close().await;
+        self.context.confirm(question, "changed")
     }
 
     pub(crate) fn command(&self, verb: &str, path: &ZnodePath) -> Text {

@@ -369,7 +369,7 @@ async fn write_znodes(client: &mut ZnodeClient<'_>, ops: &[Op<'_>]) -> Result<()
 }
 
 async fn download(
-    client: &ZnodeClient<'_>,
+    client: &mut ZnodeClient<'_>,
     args: &CopyOptions,
     root: &Path,
     mut znodes: Vec<DesiredZnode>,
@@ -430,7 +430,7 @@ async fn download(
     if 0 < overwritten {
         let files = count(overwritten, "file");
         let question = format!("Overwrite {files} at {}?", root.display());
-        client.context.confirm(&question, "changed")?;
+        client.ask(&question).await?;
     }
     let work = async {
         let mut progress = Progress::transient(ui);

@@ -47,7 +47,7 @@ pub(crate) async fn run(
 
     let file = temporary_file(path, &original)
         .map_err(|why| file_argument::write_error(&std::env::temp_dir(), why))?;
-    let editor_result = run_editor(&file).await;
+    let editor_result = client.while_waiting(run_editor(&file)).await;
     let saved = local_files::read(&file)?;
     let edited = without_added_newline(&original, &saved);
     if edited == original {

@@ -33,6 +33,7 @@ use crate::zookeeper::acl_text;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::session::ConnectOptions;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -48,6 +49,8 @@ pub(crate) struct SessionCredentials {
     scheme: Option<PasswordScheme>,
     /// Whether a third-party server was seen to require SASL.
     needs_sasl: bool,
+    /// The session to ask for, if it is not an ordinary new one.
+    pub(super) session: Option<ConnectOptions>,
 }
 
 impl SessionCredentials {
@@ -182,6 +185,7 @@ impl SessionCredentials {
         let opened = async {
             let mut session = Access::new(&*dial, pod, cluster.patience.of(CONNECT_TIMEOUT))
                 .with_login(&login)
+                .with_session(self.session.as_ref())
                 .session()
                 .await?;
             if let Some((user, passwords)) = &self.user {

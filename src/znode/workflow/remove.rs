@@ -291,7 +291,7 @@ impl Deletion<'_> {
                 return Ok(());
             }
             inventory = take_inventory(client, self.args, "not all znodes were deleted").await?;
-            if !client.context.ui.options.yes
+            if !client.context.ui.has_consent()
                 && (0 < inventory.ephemerals
                     || confirmed + confirmed / 10 < self.deleted + inventory.znodes)
             {

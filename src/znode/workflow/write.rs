@@ -95,6 +95,7 @@ async fn predict_creation(
         return Err(client.error(Action::Create, &first, why).await);
     }
     if let ZnodeKind::Persistent { sequential: true }
+    | ZnodeKind::Ephemeral { sequential: true }
     | ZnodeKind::Ttl {
         sequential: true, ..
     } = znode.kind

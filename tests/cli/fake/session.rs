@@ -19,7 +19,16 @@ pub(crate) async fn serve(
     servers: &FakeServers,
     mut heard: impl FnMut(&Request, &Outbox) -> Option<Vec<u8>>,
 ) -> Option<()> {
-    body(first, stream).await?;
+    // The id of the session to resume follows the protocol version, the last zxid and the timeout.
+    let resumes = body(first, stream).await?.get(16..24)? != [0; 8];
+    let is_expired = servers.traffic(|it| {
+        it.resumed += usize::from(resumes);
+        resumes && it.has_lost_sessions
+    });
+    if is_expired {
+        send(stream, &[0; 21]).await;
+        return None;
+    }
     send(stream, &opened()).await;
     let (latency, idle_limit) = servers.traffic(|it| (it.latency, it.idle_limit));
     let (outbox, mut events) = unbounded_channel::<Option<Vec<u8>>>();

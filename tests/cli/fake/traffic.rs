@@ -30,6 +30,10 @@ pub(crate) struct Traffic {
     /// How long a client may be silent.
     pub(crate) idle_limit: Option<Duration>,
     pub(crate) most_in_flight: usize,
+    /// The number of connections that have asked for an existing session.
+    pub(crate) resumed: usize,
+    /// Whether such a connection is told that its session has expired.
+    pub(crate) has_lost_sessions: bool,
     /// Each applies once, to the request with this prefix and this number, counted from 1.
     pub(crate) faults: Vec<(&'static str, usize, SessionFault)>,
     watches: Vec<(Request, Outbox)>,

@@ -77,6 +77,10 @@ const ZNODE: [Case; 2] = [
     on("", "znode ls zk / --superuser"),
     on("", "znode ls other / --superuser"),
 ];
+const SHELL: [Case; 2] = [
+    on("", "shell zk --superuser"),
+    on("", "shell other --superuser"),
+];
 const LOGS: [Case; 2] = [on("", "logs zk"), on("", "logs other")];
 const TOP: [Case; 2] = [on("", "top zk"), on("", "top other")];
 const MONITORING: [Case; 2] = [
@@ -215,6 +219,7 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
         "exec" => &EXEC,
         "port-forward" => &PORT_FORWARD,
         "znode" => &ZNODE,
+        "shell" => &SHELL,
         "logs" => &LOGS,
         "top" => &TOP,
         "monitoring" => &MONITORING,

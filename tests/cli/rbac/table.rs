@@ -129,6 +129,7 @@ hold! {
     of_check: "check",
     of_exec: "exec",
     of_znode: "znode",
+    of_shell: "shell",
     of_logs: "logs",
     of_top: "top",
     of_monitoring: "monitoring",

@@ -1,0 +1,173 @@
+//! Reads lines from a terminal, with editing, completion and a history. This is the only user of
+//! `rustyline`. It holds the length of the history.
+//!
+//! The library blocks, so it has a thread of its own, and the caller can keep a session alive.
+
+use std::io;
+use std::path::PathBuf;
+use std::sync::mpsc;
+
+use rustyline::Behavior;
+use rustyline::CompletionType;
+use rustyline::Config;
+use rustyline::Editor;
+use rustyline::completion::Completer;
+use rustyline::error::ReadlineError;
+use rustyline::history::FileHistory;
+use rustyline::history::History as _;
+use tokio::sync::Mutex;
+use tokio::sync::mpsc::UnboundedReceiver;
+use tokio::sync::mpsc::UnboundedSender;
+
+use crate::ui::terminal::escape;
+
+const HISTORY_LINES: usize = 1000;
+
+/// The position of the text to replace, and the texts that can replace it.
+pub(crate) type Completions = (usize, Vec<String>);
+
+/// What the user has done at a prompt.
+pub(crate) enum Typed {
+    /// Enter. A paste can have several lines.
+    Text(String),
+    /// Tab, after this text. The editor waits for the answer.
+    Tab(String, mpsc::Sender<Completions>),
+    /// Ctrl-C.
+    Cancel,
+    /// Ctrl-D.
+    End,
+    Failure(io::Error),
+}
+
+pub(crate) struct LineEditor {
+    /// Each prompt, and whether the arrow keys can recall its line.
+    prompts: mpsc::Sender<(String, bool)>,
+    typed: Mutex<UnboundedReceiver<Typed>>,
+    history_file: Option<PathBuf>,
+    /// The terminal's settings, which a signal during a prompt would leave changed.
+    #[cfg(unix)]
+    settings: Option<rustix::termios::Termios>,
+}
+
+impl LineEditor {
+    pub(crate) fn new(history_file: Option<PathBuf>) -> io::Result<Self> {
+        let (prompts, requests) = mpsc::channel::<(String, bool)>();
+        let (sender, typed) = tokio::sync::mpsc::unbounded_channel();
+        let file = history_file.clone();
+        std::thread::Builder::new().spawn(move || {
+            if let Err(error) = edit(&requests, &sender, file) {
+                drop(sender.send(Typed::Failure(io::Error::other(error))));
+            }
+        })?;
+        Ok(Self {
+            prompts,
+            typed: Mutex::new(typed),
+            history_file,
+            #[cfg(unix)]
+            settings: rustix::termios::tcgetattr(io::stdin()).ok(),
+        })
+    }
+
+    /// Shows the prompt for a command. Call `next` until it returns something other than `Tab`.
+    pub(crate) fn prompt(&self, text: &str) {
+        drop(self.prompts.send((escape::line(text), true)));
+    }
+
+    /// It is safe to cancel.
+    pub(crate) async fn next(&self) -> Typed {
+        self.typed.lock().await.recv().await.unwrap_or(Typed::End)
+    }
+
+    /// Like `Ui::confirm`, but does not block.
+    pub(crate) async fn confirm(&self, question: &str) -> bool {
+        let prompt = format!("{} (y/N): ", escape::line(question));
+        drop(self.prompts.send((prompt, false)));
+        loop {
+            match self.next().await {
+                Typed::Tab(..) => {}
+                Typed::Text(it) => return matches!(it.trim().to_lowercase().as_str(), "y" | "yes"),
+                Typed::Cancel | Typed::End | Typed::Failure(_) => return false,
+            }
+        }
+    }
+
+    /// Adds a line to the history file. The shell works without that file, so a failure is ignored.
+    pub(crate) fn remember(&self, line: &str) {
+        if let Some(file) = &self.history_file
+            && let Ok(config) = config()
+        {
+            let mut history = FileHistory::with_config(&config);
+            drop(history.add(line).and_then(|_| history.append(file)));
+        }
+    }
+}
+
+#[cfg(unix)]
+impl Drop for LineEditor {
+    fn drop(&mut self) {
+        if let Some(settings) = &self.settings {
+            let now = rustix::termios::OptionalActions::Now;
+            let _ = rustix::termios::tcsetattr(io::stdin(), now, settings);
+        }
+    }
+}
+
+fn config() -> rustyline::Result<Config> {
+    let builder = Config::builder().max_history_size(HISTORY_LINES)?;
+    let builder = builder.completion_type(CompletionType::List);
+    Ok(builder.behavior(Behavior::PreferTerm).build())
+}
+
+fn edit(
+    prompts: &mpsc::Receiver<(String, bool)>,
+    typed: &UnboundedSender<Typed>,
+    history_file: Option<PathBuf>,
+) -> rustyline::Result<()> {
+    let mut editor: Editor<Helper, FileHistory> = Editor::with_config(config()?)?;
+    editor.set_helper(Some(Helper(typed.clone())));
+    if let Some(file) = history_file {
+        drop(editor.load_history(&file));
+    }
+    for (prompt, is_recalled) in prompts {
+        drop(typed.send(match editor.readline(&prompt) {
+            Ok(text) => {
+                if is_recalled {
+                    editor.add_history_entry(&text)?;
+                }
+                Typed::Text(text)
+            }
+            Err(ReadlineError::Interrupted | ReadlineError::Signal(_)) => Typed::Cancel,
+            Err(ReadlineError::Eof) => Typed::End,
+            Err(error) => return Err(error),
+        }));
+    }
+    Ok(())
+}
+
+/// Passes each Tab on to the owner of the `LineEditor`.
+struct Helper(UnboundedSender<Typed>);
+
+impl Completer for Helper {
+    type Candidate = String;
+
+    fn complete(
+        &self,
+        line: &str,
+        cursor: usize,
+        _: &rustyline::Context<'_>,
+    ) -> rustyline::Result<Completions> {
+        let (answer, answered) = mpsc::channel();
+        drop(self.0.send(Typed::Tab(line[..cursor].to_owned(), answer)));
+        Ok(answered.recv().unwrap_or_default())
+    }
+}
+
+impl rustyline::hint::Hinter for Helper {
+    type Hint = String;
+}
+
+impl rustyline::highlight::Highlighter for Helper {}
+
+impl rustyline::validate::Validator for Helper {}
+
+impl rustyline::Helper for Helper {}

@@ -1,0 +1,103 @@
+//! `shell` with a script: relative paths, errors, and its one session. The live test has the terminal.
+
+use crate::fake::Outcome;
+use crate::fake::traffic::SessionFault;
+use crate::znode::Fixture;
+
+fn script(zk: &Fixture, lines: &[&str]) -> Outcome {
+    let ran = zk.world.run_words(&["shell", "zk"], |capture| {
+        for line in lines {
+            capture.answer(line);
+        }
+    });
+    zk.runtime.block_on(ran)
+}
+
+#[test]
+fn a_script_runs_in_one_session_with_relative_paths() {
+    let zk = Fixture::new(&["/app/config/mode=fast", "/app/old/a"]);
+    let outcome = script(
+        &zk,
+        &[
+            "\u{feff}cd app/config # a comment",
+            "",
+            "pwd",
+            "ls",
+            "get mode",
+            "set mode 'very slow'",
+            "cp zk:mode zk:../copy",
+            "cd ..",
+            "get ./copy",
+            "rm -r old --yes",
+            "acl get config -o name",
+            "cd",
+            "ls",
+            "exit",
+            "rm /app/copy",
+        ],
+    );
+    insta::assert_snapshot!(outcome, @"");
+    assert_eq!(zk.requests(&["close"]).len(), 1);
+    assert_eq!(zk.world.servers.traffic(|it| it.resumed), 0);
+}
+
+#[test]
+fn a_script_stops_at_its_first_error() {
+    let zk = Fixture::new(&["/app/a/b"]);
+    let before = zk.paths();
+    let mut said = Vec::new();
+    for line in [
+        "get missing",
+        "cd missing",
+        "rm -r a",
+        "rm -r '' --yes",
+        "rm -r a/ --yes",
+        "set a -",
+        "get a --superuser",
+        "get 'a",
+        "get",
+        "acl",
+        "lss",
+    ] {
+        let outcome = script(&zk, &["cd /app", line, "create /after"]);
+        let error = outcome.stderr.lines().find(|it| it.starts_with("error"));
+        said.push(format!(
+            "{line} | {} {}",
+            outcome.exit.code(),
+            error.unwrap()
+        ));
+    }
+    insta::assert_snapshot!(said.join("\n"), @"");
+    assert_eq!(zk.paths(), before);
+}
+
+#[test]
+fn only_a_read_is_repeated_after_a_lost_answer() {
+    let zk = Fixture::new(&["/a=1"]);
+    zk.fault("get", 1, SessionFault::DropResponse);
+    assert_eq!(script(&zk, &["get /a"]).succeeded().stdout, "1\n");
+    assert_eq!(zk.world.servers.traffic(|it| it.resumed), 1);
+    zk.fault("set", 1, SessionFault::DropResponse);
+    let outcome = script(&zk, &["set /a 2"]);
+    assert!(
+        outcome.failed().stderr.contains("may have been applied"),
+        "{outcome}"
+    );
+    assert_eq!(zk.requests(&["set"]).len(), 1);
+}
+
+#[test]
+fn an_expired_session_ends_a_script() {
+    let zk = Fixture::new(&["/a=1"]);
+    zk.world.servers.traffic(|it| it.has_lost_sessions = true);
+    zk.fault("get", 1, SessionFault::DropResponse);
+    let outcome = script(&zk, &["get /a", "set /a 2"]);
+    assert!(
+        outcome
+            .failed()
+            .stderr
+            .contains("line 1: the session has expired"),
+        "{outcome}"
+    );
+    assert_eq!(zk.requests(&["set"]), []);
+}
