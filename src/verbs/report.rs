@@ -30,6 +30,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
+use crate::ensemble::history::HistoryEntry;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::error::Error;
@@ -115,7 +116,11 @@ pub(crate) struct ReportArgs {
 /// # Errors
 /// The pods cannot be listed, the ensemble does not exist, or the file cannot be written.
 pub(crate) async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error> {
-    let seen = observe(context, &args.name, Depth::Diagnostics).await?;
+    let (seen, history) = futures::join!(
+        observe(context, &args.name, Depth::Diagnostics),
+        history::entries(context.cluster, &args.name)
+    );
+    let seen = seen?;
     let now = Timestamp::from_second(seen.now).unwrap_or_default();
     let folder = format!("{}-report-{}", args.name, now.strftime("%Y%m%d-%H%M%S"));
     let (path, target) = output::destination(
@@ -131,7 +136,7 @@ pub(crate) async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit,
         faults: Vec::new(),
     };
     let bytes = report
-        .collect()
+        .collect(history)
         .await
         .map_err(|error| write_error(&path, error))?;
     if target == OutputKind::Stdout {
@@ -156,10 +161,10 @@ struct Report<'a> {
 }
 
 impl Report<'_> {
-    async fn collect(mut self) -> io::Result<Vec<u8>> {
+    async fn collect(mut self, history: Result<Vec<HistoryEntry>, Fault>) -> io::Result<Vec<u8>> {
         self.add_health()?;
         self.add_versions().await?;
-        self.add_history().await?;
+        self.add_history(history)?;
         self.add_objects().await?;
         let pods = self.seen.members.values();
         let pods: Vec<(ServerId, &Pod)> = pods
@@ -192,9 +197,9 @@ impl Report<'_> {
         self.archive.yaml("versions.yaml", &versions)
     }
 
-    async fn add_history(&mut self) -> io::Result<()> {
+    fn add_history(&mut self, history: Result<Vec<HistoryEntry>, Fault>) -> io::Result<()> {
         let (cluster, name) = (self.context.cluster, &self.seen.name);
-        match history::entries(cluster, name).await {
+        match history {
             Ok(entries) if entries.is_empty() => {}
             Ok(entries) => {
                 let view =
