@@ -17,6 +17,12 @@ rules:
   - ""
   resources:
   - events
+  verbs:
+  - list
+  - create
+- apiGroups:
+  - ""
+  resources:
   - limitranges
   - resourcequotas
   verbs:

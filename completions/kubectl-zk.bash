@@ -52,6 +52,9 @@ _kubectl__zk() {
             kubectl__zk,export)
                 cmd="kubectl__zk__subcmd__export"
                 ;;
+            kubectl__zk,history)
+                cmd="kubectl__zk__subcmd__history"
+                ;;
             kubectl__zk,logs)
                 cmd="kubectl__zk__subcmd__logs"
                 ;;
@@ -84,6 +87,9 @@ _kubectl__zk() {
                 ;;
             kubectl__zk,scale)
                 cmd="kubectl__zk__subcmd__scale"
+                ;;
+            kubectl__zk,shell)
+                cmd="kubectl__zk__subcmd__shell"
                 ;;
             kubectl__zk,status)
                 cmd="kubectl__zk__subcmd__status"
@@ -227,7 +233,7 @@ _kubectl__zk() {
 
     case "${cmd}" in
         kubectl__zk)
-            opts="-n -s -v -q -y -h -V --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes --help --version create apply status check exec znode logs top monitoring report export backup scale restart update diff replace repair restore clone adopt tls user delete connection-string port-forward rbac version completion options"
+            opts="-n -s -v -q -y -h -V --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes --help --version create apply status check exec znode shell logs top monitoring history report export backup scale restart update diff replace repair restore clone adopt tls user delete connection-string port-forward rbac version completion options"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 1 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -337,7 +343,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__adopt)
-            opts="-o -h -n -s -v -q -y --name --observe --undo --controller-stopped --keep-release --save-to --no-backup --dns-delay --dry-run --output --timeout --replicas --observers --image --image-pull-policy --image-pull-secret --storage --storage-class --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --run-as-user --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --ephemeral --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --name --observe --undo --controller-stopped --keep-release --save-to --no-backup --dns-delay --dry-run --output --timeout --replicas --observers --image --image-pull-policy --image-pull-secret --storage --storage-class --deletion-protection --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --run-as-user --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --ephemeral --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -400,6 +406,10 @@ _kubectl__zk() {
                     ;;
                 --storage-class)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --deletion-protection)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --cpu)
@@ -1564,7 +1574,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__check)
-            opts="-o -h -n -s -v -q -y --pre --df --replicas --observers --image --image-pull-policy --image-pull-secret --storage --storage-class --ephemeral --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --run-as-user --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --output --exit-code --fail-on --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --pre --df --replicas --observers --image --image-pull-policy --image-pull-secret --storage --storage-class --ephemeral --deletion-protection --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --run-as-user --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --output --exit-code --fail-on --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1596,6 +1606,10 @@ _kubectl__zk() {
                     ;;
                 --storage-class)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --deletion-protection)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --cpu)
@@ -1862,7 +1876,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__clone)
-            opts="-o -h -n -s -v -q -y --to-namespace --to-context --replicas --observers --image --image-pull-policy --image-pull-secret --storage --storage-class --ephemeral --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --run-as-user --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --with-credentials --allow-inexact --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --to-namespace --to-context --replicas --observers --image --image-pull-policy --image-pull-secret --storage --storage-class --ephemeral --deletion-protection --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --run-as-user --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --with-credentials --allow-inexact --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1902,6 +1916,10 @@ _kubectl__zk() {
                     ;;
                 --storage-class)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --deletion-protection)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --cpu)
@@ -2964,7 +2982,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__connection__subcmd__string)
-            opts="-o -h -n -s -v -q -y --servers --external --chroot --create-chroot --dry-run --cluster-domain --for --verify --wait --timeout --output --plaintext --tls-dir --login --jaas-file --show-password --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --servers --external --chroot --create-chroot --dry-run --cluster-domain --for --secret-namespace --verify --wait --timeout --output --plaintext --tls-dir --login --jaas-file --show-password --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -2984,6 +3002,10 @@ _kubectl__zk() {
                     ;;
                 --for)
                     COMPREPLY=($(compgen -W "kafka solr solr-operator hbase clickhouse pinot pulsar patroni druid spring flink nifi bookkeeper curator java jaas flink-jaas env configmap secret" -- "${cur}"))
+                    return 0
+                    ;;
+                --secret-namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
                 --timeout)
@@ -3114,7 +3136,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__create)
-            opts="-o -h -n -s -v -q -y --replicas --observers --image --image-pull-policy --image-pull-secret --storage --storage-class --ephemeral --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --run-as-user --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --from --s3-endpoint --decrypt-with --allow-inexact --discard-data --dry-run --with-identity --force-conflicts --output --wait --no-wait --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --replicas --observers --image --image-pull-policy --image-pull-secret --storage --storage-class --ephemeral --deletion-protection --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --run-as-user --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --from --s3-endpoint --decrypt-with --allow-inexact --discard-data --dry-run --with-identity --force-conflicts --output --wait --no-wait --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -3146,6 +3168,10 @@ _kubectl__zk() {
                     ;;
                 --storage-class)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --deletion-protection)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --cpu)
@@ -3557,7 +3583,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__diff)
-            opts="-f -R -o -h -n -s -v -q -y --filename --recursive --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --storage-class --replace-disks --unset --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-f -R -o -h -n -s -v -q -y --filename --recursive --image --image-pull-policy --image-pull-secret --storage --deletion-protection --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --storage-class --replace-disks --unset --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -3585,6 +3611,10 @@ _kubectl__zk() {
                     ;;
                 --storage)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --deletion-protection)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --cpu)
@@ -3989,6 +4019,124 @@ _kubectl__zk() {
                     ;;
                 -o)
                     COMPREPLY=($(compgen -W "json yaml" -- "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --cluster)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --user)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --server)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -s)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --token)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --as)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --as-group)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --as-uid)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --as-user-extra)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --certificate-authority)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --client-certificate)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --client-key)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --tls-server-name)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --request-timeout)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --probe-timeout)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --admin-port)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --cache-dir)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --v)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -v)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --color)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                *)
+                    COMPREPLY=()
+                    ;;
+            esac
+            COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
+            return 0
+            ;;
+        kubectl__zk__subcmd__history)
+            opts="-o -h -n -s -v -q -y --output --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
+                COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
+                return 0
+            fi
+            case "${prev}" in
+                --output)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -o)
+                    COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
                 --kubeconfig)
@@ -5579,6 +5727,132 @@ _kubectl__zk() {
             COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
             return 0
             ;;
+        kubectl__zk__subcmd__shell)
+            opts="-h -n -s -v -q -y --login --superuser --password-file --auth-scheme --id --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
+                COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
+                return 0
+            fi
+            case "${prev}" in
+                --login)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --password-file)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --auth-scheme)
+                    COMPREPLY=($(compgen -W "digest sasl" -- "${cur}"))
+                    return 0
+                    ;;
+                --id)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --cluster)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --user)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --server)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -s)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --token)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --as)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --as-group)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --as-uid)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --as-user-extra)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --certificate-authority)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --client-certificate)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --client-key)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --tls-server-name)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --request-timeout)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --probe-timeout)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --admin-port)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --cache-dir)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --v)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -v)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --color)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                *)
+                    COMPREPLY=()
+                    ;;
+            esac
+            COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
+            return 0
+            ;;
         kubectl__zk__subcmd__status)
             opts="-A -l -o -w -h -n -s -v -q -y --all-namespaces --selector --sort-by --chunk-size --output --no-headers --no-logs --watch --exit-code --fail-on --wait --timeout --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
@@ -6350,7 +6624,7 @@ _kubectl__zk() {
             return 0
             ;;
         kubectl__zk__subcmd__update)
-            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --storage-class --replace-disks --unset --undo --force-conflicts --force --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
+            opts="-o -h -n -s -v -q -y --image --image-pull-policy --image-pull-secret --storage --deletion-protection --cpu --cpu-limit --memory --heap --jvm-flags --log-level --config --tls --tls-secret --tls-name --sasl --require-auth --service-type --service-annotation --load-balancer-source-range --node-port --external-traffic-policy --ip-family-policy --network-policy --allow-from --metrics --anti-affinity --topology-key --topology-spread --node-selector --toleration --priority-class --disruption-budget --shutdown-delay --label --annotation --pod-label --pod-annotation --service-account --pod-template --config-file --storage-class --replace-disks --unset --undo --force-conflicts --force --dry-run --output --timeout --no-headers --help --kubeconfig --context --cluster --user --namespace --server --token --as --as-group --as-uid --as-user-extra --certificate-authority --client-certificate --client-key --tls-server-name --insecure-skip-tls-verify --request-timeout --probe-timeout --admin-port --disable-compression --cache-dir --v --color --quiet --yes"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -6370,6 +6644,10 @@ _kubectl__zk() {
                     ;;
                 --storage)
                     COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --deletion-protection)
+                    COMPREPLY=($(compgen -W "true false" -- "${cur}"))
                     return 0
                     ;;
                 --cpu)

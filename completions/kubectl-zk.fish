@@ -47,7 +47,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s v -l v -d 'Log le
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s V -l version -d 'Print version'
@@ -57,9 +57,11 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "status" -d 'S
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "check" -d 'Check an ensemble'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "exec" -d 'Send four-letter words to the servers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "znode" -d 'Read and change znodes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "shell" -d 'Read and change znodes in one session'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "logs" -d 'Print the logs of all servers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "top" -d 'Show the current load'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "monitoring" -d 'Print alerts and a dashboard'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "history" -d 'List the commands that changed an ensemble'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "report" -d 'Collect diagnostics for troubleshooting'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "export" -d 'Print an ensemble as a file for `apply -f`'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "backup" -d 'Back up all data of an ensemble to one file'
@@ -90,6 +92,8 @@ Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage-class -d 'StorageClass of the disks [default: the cluster\'s default]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l deletion-protection -d 'Make `delete` refuse [default: false]' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cpu -d 'CPU request of each server, or 0 for none [default: 250m]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
@@ -183,7 +187,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l no-head
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s f -l filename -d 'Ensemble file, directory of such files, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l delete-users -d 'Allow deleting the users that the file does not list, or only the named ones' -r
@@ -227,7 +231,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l no-heade
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s l -l selector -d 'Only ensembles whose objects match this label selector' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l sort-by -d 'Sort by the field at this path, such as .ageSeconds [default: by namespace and name]' -r
@@ -268,7 +272,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l exit-co
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l observers -d 'Number of additional, non-voting servers' -r
@@ -279,6 +283,8 @@ Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage -d 'Size of each server\'s disk' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage-class -d 'StorageClass of the disks' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l deletion-protection -d 'Make `delete` refuse' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cpu -d 'CPU request of each server, or 0 for none' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l memory -d 'Memory request and limit of each server' -r
@@ -364,7 +370,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l no-heade
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l id -d 'Only the servers with these ids: 2, or 1,2' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l dry-run -d 'Only show which words would go to which servers, and send none' -r -f -a "none\t'Apply the changes'
@@ -396,7 +402,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l all -d 'S
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -l context -d 'The kubeconfig context to use' -r
@@ -422,7 +428,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __f
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -f -a "ls" -d 'List a znode\'s children, however many there are'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and not __fish_seen_subcommand_from ls tree get stat create set edit rm cp find du watch acl quota history" -f -a "tree" -d 'Draw a subtree'
@@ -478,7 +484,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from ls" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -513,7 +519,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from tree" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -547,7 +553,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from get" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -581,7 +587,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from stat" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -624,7 +630,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from create" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -665,7 +671,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from set" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -700,7 +706,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from edit" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -739,7 +745,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from rm" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -777,7 +783,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from cp" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -825,7 +831,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from find" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -863,7 +869,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from du" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -l login -d 'Log in as this user [default: anonymous]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
@@ -898,7 +904,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from watch" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -l context -d 'The kubeconfig context to use' -r
@@ -924,7 +930,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -f -a "get" -d 'Show a znode\'s ACL'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from acl" -f -a "set" -d 'Replace a znode\'s ACL'
@@ -953,7 +959,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -f -a "get" -d 'Show the quotas at, above and below a znode'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from quota" -f -a "set" -d 'Set the quota of a subtree; a limit that is not given stays as it is'
@@ -985,8 +991,40 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand znode; and __fish_seen_subcommand_from history" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l login -d 'Log in as this user [default: anonymous]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l password-file -d 'Read the password from this file instead of the ensemble\'s Secret' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l auth-scheme -d 'Log in with this scheme only [default: digest, and SASL if the servers are known to have it]' -r -f -a "digest\t''
+sasl\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l id -d 'Connect to this server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l superuser -d 'Log in as the superuser, to whom no ACL applies'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -s q -l quiet -d 'Print only the requested output, warnings and errors'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand shell" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l id -d 'Only the server with this id (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l since -d 'Only lines newer than this, such as 10m' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l tail -d 'Number of recent lines to print per server [default: all]' -r
@@ -1023,7 +1061,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s p -l prev
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l by -d 'What the rows stand for' -r -f -a "server\t''
 client\t''
@@ -1056,7 +1094,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l no-headers
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand top" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l for -d 'Print a plain file instead of the objects' -r -f -a "prometheus-rules\t'A rule file for Prometheus'
 prometheus-scrape\t'A scrape configuration for Prometheus'
@@ -1088,8 +1126,36 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l no-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand monitoring" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -s o -l output -d 'Output format: wide, json, yaml, name, jsonpath=…, custom-columns=…' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -s n -l namespace -d 'Namespace to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l no-headers -d 'Do not print the table\'s headers'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -s q -l quiet -d 'Print only the requested output, warnings and errors'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand history" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s o -l file -d 'Output file (a gzipped tar archive), directory, or - for standard output [default: NAME-report-TIME.tgz]' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l context -d 'The kubeconfig context to use' -r
@@ -1115,7 +1181,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l color -
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s o -l output -d 'Output format: json or yaml' -r -f -a "json\t''
 yaml\t''"
@@ -1143,7 +1209,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l color -
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand export" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s o -l file -d 'Output file (a compressed tar archive), directory, s3://BUCKET/FOLDER/, or - for standard output [default: NAME-backup-TIME.tgz]' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l compression -d 'Compression format [default: zstd if the file name ends in .zst, otherwise gzip]' -r -f -a "gzip\t''
@@ -1200,7 +1266,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "verify" -d 'Verify the integrity of a backup or of a server\'s data directory'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "show" -d 'Show the contents of a backup: its subtrees by size, or one znode'
@@ -1232,7 +1298,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
@@ -1264,7 +1330,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l decrypt-with -d 'File with the private age key of an encrypted backup, or - for standard input (can be repeated)' -r -F
@@ -1293,7 +1359,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l at -d 'When, as in a crontab' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l claim -d 'The PersistentVolumeClaim that gets the backups' -r
@@ -1325,9 +1391,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s y -l yes -d 'Answer yes to all prompts'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd; 0 stops all servers' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l observers -d 'Number of additional servers that serve clients but never vote [default: unchanged]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l current-replicas -d 'Precondition: the current number of voting servers must match this value' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l dry-run -d 'Only show the steps that would be taken: client (the default without a value) only reads, server validates new objects on the API server' -r -f -a "none\t'Apply the changes'
@@ -1362,7 +1428,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l no-heade
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l id -d 'Server to restart (can be repeated) [default: all]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
@@ -1395,7 +1461,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l no-hea
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image -d 'Container image: the official `zookeeper` or a compatible one' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image-pull-policy -d 'Image pull policy' -r -f -a "Always\t'At every start'
@@ -1403,6 +1469,8 @@ IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l storage -d 'Size of each server\'s disk' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l deletion-protection -d 'Make `delete` refuse' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cpu -d 'CPU request of each server, or 0 for none' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l memory -d 'Memory request and limit of each server' -r
@@ -1521,7 +1589,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l no-head
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s f -l filename -d 'Ensemble file, directory of such files, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image -d 'Container image: the official `zookeeper` or a compatible one' -r
@@ -1530,6 +1598,8 @@ IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l storage -d 'Size of each server\'s disk' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l deletion-protection -d 'Make `delete` refuse' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cpu -d 'CPU request of each server, or 0 for none' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l memory -d 'Memory request and limit of each server' -r
@@ -1642,7 +1712,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l no-header
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l id -d 'ID of the server to replace' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
@@ -1675,7 +1745,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l no-hea
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l lost -d 'With --quorum, the servers whose disks are discarded without being read' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l confirm -d 'Name of the ensemble, to replace its data without a prompt' -r
@@ -1713,7 +1783,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l no-head
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l from -d 'A backup, also as s3://BUCKET/KEY; a server\'s data directory; an archive of either; or a snapshot; - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
@@ -1765,7 +1835,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-hea
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-namespace -d 'Namespace of the new ensemble [default: that of -n, or of its context]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-context -d 'Kubeconfig context of the new ensemble [default: the source\'s]' -r
@@ -1778,6 +1848,8 @@ Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage -d 'Size of each server\'s disk' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage-class -d 'StorageClass of the disks' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l deletion-protection -d 'Make `delete` refuse' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu -d 'CPU request of each server, or 0 for none' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l memory -d 'Memory request and limit of each server' -r
@@ -1864,7 +1936,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l no-heade
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l name -d 'Name of the new ensemble [default: zk, or else zookeeper, or else SOURCE-zk]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l save-to -d 'Directory for the backup that is taken before the votes move' -r -f -a "(__fish_complete_directories)"
@@ -1883,6 +1955,8 @@ Never\t'Never'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l storage -d 'Size of each server\'s disk' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l storage-class -d 'StorageClass of the disks' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l deletion-protection -d 'Make `delete` refuse' -r -f -a "true\t''
+false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cpu -d 'CPU request of each server, or 0 for none' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l cpu-limit -d 'CPU limit of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l memory -d 'Memory request and limit of each server' -r
@@ -1967,7 +2041,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l no-heade
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand adopt" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l context -d 'The kubeconfig context to use' -r
@@ -1993,7 +2067,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fis
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -f -a "status" -d 'Show the certificate that each server presents, with its issuer, names and dates'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and not __fish_seen_subcommand_from status rotate client" -f -a "rotate" -d 'Replace the servers\' certificates, without a restart'
@@ -2024,7 +2098,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_se
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from status" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
@@ -2058,7 +2132,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_se
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from rotate" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s o -l output -d 'Directory to write the files to' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l secret-name -d 'Name of the Secret, instead of NAME-tls-USER' -r
@@ -2093,7 +2167,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_se
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand tls; and __fish_seen_subcommand_from client" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l context -d 'The kubeconfig context to use' -r
@@ -2119,7 +2193,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -f -a "create" -d 'Create a user with a random password; an existing Secret keeps its password'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and not __fish_seen_subcommand_from create list passwd delete" -f -a "list" -d 'List the users'
@@ -2155,7 +2229,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from create" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s o -l output -d 'Output format: table, json, yaml, name, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
@@ -2183,7 +2257,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from list" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
@@ -2216,7 +2290,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from passwd" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
@@ -2247,7 +2321,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_s
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand user; and __fish_seen_subcommand_from delete" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l dry-run -d 'Only show what would be deleted: client (the default without a value) only reads, server validates it on the API server' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
@@ -2274,17 +2348,17 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l admin-p
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s v -l v -d 'Log level: 1 for every change of progress, 6 for a line per API request, 8 for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l color -d 'When to use colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l delete-data -d 'Also delete the disks and the identity: the data is lost permanently'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l delete-data -d 'Also delete the disks, the identity and the history: the data is lost permanently'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l ignore-not-found -d 'Succeed if the ensemble does not exist, or is already deleted'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l wait -d 'Wait until the ensemble is deleted (the default)'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l no-wait -d 'Do not wait for the deletion'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l chroot -d 'The znode that clients use as their root' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l dry-run -d 'Only show whether --create-chroot would create a znode' -r -f -a "none\t'Apply the changes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l dry-run -d 'Only show what --create-chroot or --secret-namespace would write' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
 server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l cluster-domain -d 'The cluster\'s domain, to append to the Services\' names: cluster.local' -r
@@ -2308,6 +2382,7 @@ flink-jaas\t'Flink: the JAAS file for a SASL login'
 env\t'Variables for a shell'
 configmap\t'A ConfigMap'
 secret\t'A Secret'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l secret-namespace -d 'Store it as a Secret in this namespace, with the password of --login, instead of printing it' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l timeout -d 'Maximum time to wait' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s o -l output -d 'Output format: json, yaml, wide, name, jsonpath=…, custom-columns=… [default: only the string]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l tls-dir -d 'Directory in which the client finds the files of "tls client" [default: /etc/zookeeper/tls]' -r
@@ -2345,7 +2420,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand port-forward" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand port-forward" -l context -d 'The kubeconfig context to use' -r
@@ -2372,7 +2447,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand port-forward" -l p
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand port-forward" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand port-forward" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand port-forward" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand port-forward" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand port-forward" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand port-forward" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l for -d 'Subject of the binding: `user NAME`, `group NAME`, `serviceaccount NAME` or `serviceaccount NAMESPACE:NAME`, or the same as KIND/NAME; without it, no binding is printed' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l ensemble -d 'Where RBAC allows, restrict the Role to the servers, disks and identity of this ensemble, which must have been made by `create`' -r
@@ -2404,7 +2479,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l no-header
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s o -l output -d 'Output format: json, yaml [default: plain text]' -r -f -a "json\t'As JSON'
 yaml\t'As YAML'"
@@ -2433,7 +2508,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l client
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l context -d 'The kubeconfig context to use' -r
@@ -2459,7 +2534,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and no
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "install" -d 'Install the link that kubectl uses for tab completion'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "uninstall" -d 'Remove the link'
@@ -2495,7 +2570,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l dir -d 'Directory of the link [default: krew\'s or the plugin\'s own]' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l dry-run -d 'Only show what would happen to the link' -r -f -a "none\t'Apply the changes'
@@ -2525,7 +2600,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l context -d 'The kubeconfig context to use' -r
@@ -2551,7 +2626,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l context -d 'The kubeconfig context to use' -r
@@ -2577,7 +2652,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l context -d 'The kubeconfig context to use' -r
@@ -2603,7 +2678,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l context -d 'The kubeconfig context to use' -r
@@ -2629,7 +2704,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l context -d 'The kubeconfig context to use' -r
@@ -2655,5 +2730,5 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l color 
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s q -l quiet -d 'Print only the requested output, warnings and errors'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s y -l yes -d 'Answer yes to all prompts'

@@ -17,7 +17,7 @@ use crate::fake::ensemble::Behaviour;
 #[expect(clippy::too_many_lines, reason = "the snapshot has a line per rule")]
 async fn a_healthy_ensemble() {
     let world = World::with_zk().await;
-    insta::assert_snapshot!(world.zk("check zk -o wide").await.succeeded().stdout, @"
+    insta::assert_snapshot!(world.zk("check zk -o wide").await.succeeded().stdout, @r"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     Members
@@ -127,6 +127,7 @@ async fn a_healthy_ensemble() {
       ok        the ensemble has the current default settings, or its own
       ok        the data outlives the pods
       ok        no server's claim was filled from a volume snapshot
+      info      no backups are scheduled; `backup --schedule` sets them up
 
     Load and surroundings
       ok        the heap fits into every pod's memory limit
@@ -143,7 +144,7 @@ async fn a_healthy_ensemble() {
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    92 ok, 1 info, 7 unknown, 6 skipped
+    92 ok, 2 info, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -161,7 +162,7 @@ async fn reports_findings_and_unknown_results() {
         .stdout
         .lines()
         .filter(|line| !line.starts_with("  ok "));
-    insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @"
+    insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @r"
     degraded · a leader that could not be asked · 2 of 3 voters in sync · not all could be asked
     cause: warning: server 2: no answer within 3s
     next: no command is known to cure this
@@ -230,6 +231,7 @@ async fn reports_findings_and_unknown_results() {
       unknown   no server runs a release that is known to lose data: server 2 could not be asked
       info      ZooKeeper 3.9.5 has 10 published vulnerabilities, such as CVE-2026-115448, CVE-2026-100302, CVE-2026-100300, which 3.9.7 fixes
                 kubectl zk update zk --image docker.io/library/zookeeper:3.9.7 -n default
+      info      no backups are scheduled; `backup --schedule` sets them up
 
     Load and surroundings
       unknown   the data takes less than a third of the heap: server 2 could not be asked
@@ -240,7 +242,7 @@ async fn reports_findings_and_unknown_results() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    53 ok, 1 warning, 2 info, 44 unknown, 6 skipped
+    53 ok, 1 warning, 3 info, 44 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit.code();
     assert_eq!(code, 3);

@@ -43,9 +43,11 @@ async fn verbs() {
     check	Check an ensemble
     exec	Send four-letter words to the servers
     znode	Read and change znodes
+    shell	Read and change znodes in one session
     logs	Print the logs of all servers
     top	Show the current load
     monitoring	Print alerts and a dashboard
+    history	List the commands that changed an ensemble
     report	Collect diagnostics for troubleshooting
     export	Print an ensemble as a file for `apply -f`
     backup	Back up all data of an ensemble to one file

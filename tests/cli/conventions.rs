@@ -103,11 +103,12 @@ fn a_pod_stands_for_the_ensemble_that_is_read() {
     });
 }
 
-/// Other arguments follow the name of `exec` and `znode`, and `status` lists all ensembles without one.
+/// Other arguments follow the name of `exec` and `znode`, a shell can write, and `status` lists
+/// all ensembles without a name.
 #[test]
 fn the_only_ensemble_is_read_if_the_name_is_omitted() {
     run_cases(|zk, case| {
-        let needs_name = ["status", "exec", "znode", "backup"];
+        let needs_name = ["status", "exec", "znode", "shell", "backup"];
         if case.effect != Effect::Reads || needs_name.iter().any(|it| case.line.starts_with(it)) {
             return Ok(());
         }

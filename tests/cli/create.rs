@@ -325,7 +325,7 @@ async fn a_reused_directory_leads_to_a_deletion_of_its_data() {
 #[tokio::test(start_paused = true)]
 async fn a_quiet_change_prints_only_what_was_asked_for() {
     let world = World::default();
-    for line in ["create zk -q", "scale zk --replicas 5 -q", "restart zk -q"] {
+    for line in ["create zk -q", "update zk --memory 2Gi -q", "restart zk -q"] {
         let outcome = world.zk(line).await;
         assert_eq!([&outcome.succeeded().stdout, &outcome.stderr], ["", ""]);
     }

@@ -78,6 +78,8 @@ fn of_the_plugin() {
       port-forward        Give an ensemble an address on this machine
       exec                Send four-letter words to the servers
       znode               Read and change znodes
+      shell               Read and change znodes in one session
+      history             List the commands that changed an ensemble
       report              Collect diagnostics for troubleshooting
       export              Print an ensemble as a file for `apply -f`
       backup              Back up all data of an ensemble to one file
@@ -150,7 +152,7 @@ fn of_every_verb() {
       -v, --v <LEVEL>                     Log level: 1 for every change of progress, 6 for a line per
                                           API request, 8 for details
           --color <WHEN>                  When to use colour: auto, always or never
-      -q, --quiet                         Print only the requested output
+      -q, --quiet                         Print only the requested output, warnings and errors
       -y, --yes                           Answer yes to all prompts
     --- stderr
     ");

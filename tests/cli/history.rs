@@ -8,9 +8,11 @@ use crate::apply::apply;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::fake::members::Members;
 
 async fn recording(flags: &str) -> World {
     let world = World::default();
+    world.servers.set_members(Members::new(3, 0, 1));
     world.api.keep_history();
     world.zk(&format!("create zk {flags}")).await.succeeded();
     world
@@ -119,7 +121,7 @@ async fn a_failed_and_a_killed_change_are_told_apart() {
 async fn no_secret_is_recorded() {
     let world = recording("--token hunter2").await;
     let flags = "--jvm-flags=-Dapp.key=hunter2 --pod-annotation a/token=hunter2";
-    let line = format!("--token=hunter2 update zk {flags} --config ssl.keyStore.password=hunter2");
+    let line = format!("--token=hunter2 update zk {flags} --config app.key=hunter2");
     world.zk(&line).await.succeeded();
     let stored = world.api.object("configmaps", "zk.history").unwrap();
     let all = format!("{stored}{:?}", events(&world));
@@ -131,7 +133,7 @@ async fn no_secret_is_recorded() {
 
 #[tokio::test(start_paused = true)]
 async fn only_the_last_hundred_are_kept() {
-    let world = recording("--replicas 1").await;
+    let world = recording("").await;
     world.api.store(|store| {
         store.change("configmaps", "zk.history", |map| {
             let data = map["data"].as_object_mut().unwrap();

@@ -34,7 +34,10 @@ fn for_all_verbs() {
       resources: - configmaps - persistentvolumeclaims - pods - services
       verbs: - get - list - create - patch - delete
     - apiGroups: - ""
-      resources: - events - limitranges - resourcequotas
+      resources: - events
+      verbs: - list - create
+    - apiGroups: - ""
+      resources: - limitranges - resourcequotas
       verbs: - list
     - apiGroups: - ""
       resources: - pods/eviction

@@ -5,7 +5,9 @@ use crate::fake::World;
 #[tokio::test(start_paused = true)]
 async fn the_hint_fits_what_was_meant() {
     for (line, hint) in [
-        ("stop zk", "hint: to stop the ensemble"),
+        ("stop zk", "kubectl zk scale NAME --replicas 0"),
+        ("start zk", "kubectl zk scale NAME --replicas N"),
+        ("zkcli zk", "kubectl zk shell NAME"),
         ("wait zk", "kubectl zk status NAME --wait"),
         ("create -f zk.yaml", "kubectl zk apply -f FILE"),
         ("update zk --filename zk.yaml", "kubectl zk apply -f FILE"),

@@ -12,7 +12,7 @@ async fn groups_that_passed_take_one_line_each() {
     let said = world.zk("check zk").await;
     let lines = said.succeeded().stdout.lines();
     let outline: Vec<&str> = lines.filter(|it| !it.starts_with(' ')).collect();
-    insta::assert_snapshot!(outline.join("\n"), @"
+    insta::assert_snapshot!(outline.join("\n"), @r"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     Members             9 ok
@@ -26,7 +26,7 @@ async fn groups_that_passed_take_one_line_each() {
 
     Load and surroundings
 
-    92 ok, 1 info, 7 unknown, 6 skipped; -o wide lists them all
+    92 ok, 2 info, 7 unknown, 6 skipped; -o wide lists them all
     ");
     assert!(!said.stdout.contains("\n  ok "), "{said}");
     let wide = world.zk("check zk -o wide").await;

@@ -18,7 +18,7 @@ fn reading_commands_keep_their_number() {
     });
     let count = Fixture::new("applied").round_trips("apply -f DIR/zk.yaml");
     rows.push(format!("apply of an unchanged file: {count}"));
-    insta::assert_snapshot!(rows.join("\n"), @"
+    insta::assert_snapshot!(rows.join("\n"), @r"
     tls status NAME: 17
     user list NAME: 14
     status NAME: 7
@@ -27,6 +27,7 @@ fn reading_commands_keep_their_number() {
     top NAME: 7
     connection-string NAME --chroot PATH: 1
     exec NAME ruok: 3
+    history NAME: 2
     report NAME -o /dev/null: 38
     export NAME: 8
     diff NAME: 8
@@ -41,6 +42,7 @@ fn reading_commands_keep_their_number() {
     znode acl get NAME PATH: 8
     znode acl audit NAME PATH: 16
     znode quota get NAME PATH: 15
+    shell NAME: 7
     version: 1
     apply of an unchanged file: 17
     ");

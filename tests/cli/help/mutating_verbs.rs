@@ -39,11 +39,13 @@ fn of_create() {
       -h, --help                            Print help
 
     Server options:
-          --observers <K>       Number of additional, non-voting servers [default: 0]
-          --ephemeral           Use no persistent disks; the data is lost with the pods
-          --config <KEY=VALUE>  Setting for zoo.cfg (can be repeated)
-          --config-file <FILE>  File with zoo.cfg settings, or - for standard input; --config overrides
-                                it
+          --observers <K>                 Number of additional, non-voting servers [default: 0]
+          --ephemeral                     Use no persistent disks; the data is lost with the pods
+          --deletion-protection[=<BOOL>]  Make `delete` refuse [default: false] [possible values: true,
+                                          false]
+          --config <KEY=VALUE>            Setting for zoo.cfg (can be repeated)
+          --config-file <FILE>            File with zoo.cfg settings, or - for standard input; --config
+                                          overrides it
 
     Security options:
           --tls-secret <NAME>      TLS Secret with the certificate for the client port, such as one of
@@ -180,13 +182,16 @@ fn of_scale() {
     --delete-data is given. If interrupted, run the same command again to continue, or run it with the
     old number to go back.
 
+    --replicas 0 stops the ensemble and keeps its data. A scale to its size starts it again.
+
     Usage: kubectl zk scale [OPTIONS] <NAME>
 
     Arguments:
       <NAME>  Name of the ensemble
 
     Options:
-          --replicas <N>                    Number of voting servers, 1 to 9, preferably odd
+          --replicas <N>                    Number of voting servers, 1 to 9, preferably odd; 0 stops
+                                            all servers
           --observers <K>                   Number of additional servers that serve clients but never
                                             vote [default: unchanged]
           --delete-data                     Delete the disks of removed servers, including disks
@@ -216,6 +221,9 @@ fn of_scale() {
 
       # Scale to three voters and two observers
       kubectl zk scale zk --replicas 3 --observers 2
+
+      # Stop all servers, and keep their data
+      kubectl zk scale zk --replicas 0
 
     Use "kubectl zk options" for flags that every verb accepts.
     --- stderr
@@ -300,8 +308,8 @@ fn of_delete() {
       <NAME>  Name of the ensemble
 
     Options:
-          --delete-data                     Also delete the disks and the identity: the data is lost
-                                            permanently
+          --delete-data                     Also delete the disks, the identity and the history: the
+                                            data is lost permanently
           --ignore-not-found                Succeed if the ensemble does not exist, or is already
                                             deleted
           --dry-run[=<none|client|server>]  Only show what would be deleted: client (the default without

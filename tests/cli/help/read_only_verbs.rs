@@ -52,8 +52,10 @@ fn of_connection_string() {
     Other options:
           --create-chroot                   Create the missing znodes of the chroot, with an ACL that
                                             lets everyone change them
-          --dry-run[=<none|client|server>]  Only show whether --create-chroot would create a znode
-                                            [possible values: none, client, server]
+          --dry-run[=<none|client|server>]  Only show what --create-chroot or --secret-namespace would
+                                            write [possible values: none, client, server]
+          --secret-namespace <NAMESPACE>    Store it as a Secret in this namespace, with the password of
+                                            --login, instead of printing it
           --wait                            Wait until there is an external address, and with --verify
                                             until every address answers
           --timeout <DURATION>              Maximum time to wait [default: 5m]
@@ -67,6 +69,9 @@ fn of_connection_string() {
 
       # Print Kafka's settings for TLS and a login
       kubectl zk connection-string zk --for kafka --login kafka --tls-dir /etc/kafka/zk
+
+      # Give an application's namespace a Secret with its address and login
+      kubectl zk connection-string zk --login shop --chroot /shop --secret-namespace shop
 
     Use "kubectl zk options" for flags that every verb accepts.
     --- stderr

@@ -87,7 +87,10 @@ const MONITORING: [Case; 2] = [
     on("--metrics", "monitoring zk --for grafana"),
     on("--tls --metrics", "monitoring zk -o name"),
 ];
-const HISTORY: [Case; 2] = [on("", "history zk"), on("", "history other")];
+const HISTORY: [Case; 2] = [
+    after("", |it| it.api.keep_history(), "history zk"),
+    after("", |it| it.api.keep_history(), "history other"),
+];
 const REPORT: [Case; 1] = [on("", "report zk -o /dev/null")];
 const EXPORT: [Case; 1] = [after("--sasl", with_user_and_schedule, "export zk")];
 const BACKUP: [Case; 2] = [

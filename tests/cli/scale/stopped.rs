@@ -5,6 +5,7 @@ use crate::apply::apply;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
+use crate::scale::ensemble;
 
 async fn verdict(world: &World) -> String {
     world.zk("status zk -o jsonpath={.verdict}").await.stdout
@@ -17,9 +18,7 @@ fn count(world: &World, resource: &str) -> usize {
 
 #[tokio::test(start_paused = true)]
 async fn it_stops_with_its_disks_and_starts_at_its_size() {
-    let world = World::default();
-    world.zk("create zk --observers 1").await.succeeded();
-    world.api.reset();
+    let world = ensemble(3, 1).await;
     world.zk("scale zk --replicas 0").await.failed();
     world
         .zk("scale zk --replicas 0 --dry-run")
@@ -87,10 +86,10 @@ async fn a_stop_that_would_lose_data_or_strand_a_change_is_refused() {
     ephemeral.zk("create zk --ephemeral").await.succeeded();
     let terminating = World::with_zk().await;
     for id in [1, 2] {
-        let claim = format!("data-zk-server-{id}-0");
+        let claim = format!("persistentvolumeclaim/data-zk-server-{id}-0");
         terminating
             .api
-            .store(|store| store.kubectl(&["delete", "pvc", &claim]));
+            .store(|store| store.kubectl(&["delete", &claim]));
     }
     let updating = World::with_zk().await;
     let evict = Trigger::Always("create pods/zk-server-2-0/eviction");

@@ -166,7 +166,6 @@ fn the_commands_of_zkcli_point_to_znode() {
     for (line, pointer) in [
         ("get zk /a", "get"),
         ("ls /", "ls"),
-        ("shell zk", "--help"),
         ("exec zk get /a", "get"),
         ("exec zk stat /a", "stat"),
         ("exec zk deleteall /a", "rm -r"),

@@ -36,7 +36,22 @@ fn a_script_runs_in_one_session_with_relative_paths() {
             "rm /app/copy",
         ],
     );
-    insta::assert_snapshot!(outcome, @"");
+    insta::assert_snapshot!(outcome, @r"
+    exit 0
+    --- stdout
+    /app/config
+    mode
+    fast
+    znode /app/config/mode updated to version 1
+    1 znode copied to zk:/app/copy: 1 created, 0 overwritten
+    very slow
+    znode /app/old and 1 descendant deleted
+    /app/config
+    app
+    zookeeper
+    --- stderr
+    /app/old holds 2 znodes with 0 bytes of data
+    ");
     assert_eq!(zk.requests(&["close"]).len(), 1);
     assert_eq!(zk.world.servers.traffic(|it| it.resumed), 0);
 }
@@ -67,7 +82,19 @@ fn a_script_stops_at_its_first_error() {
             error.unwrap()
         ));
     }
-    insta::assert_snapshot!(said.join("\n"), @"");
+    insta::assert_snapshot!(said.join("\n"), @r#"
+    get missing | 1 error: line 2: znode "/app/missing" not found in ensemble zk
+    cd missing | 1 error: line 2: znode "/app/missing" not found in ensemble zk
+    rm -r a | 1 error: line 2: cannot ask for confirmation without a terminal; pass --yes to go ahead
+    rm -r '' --yes | 2 error: line 2: invalid value '' for '<PATH>': a path must not be empty
+    rm -r a/ --yes | 2 error: line 2: invalid value 'a/' for '<PATH>': invalid znode path "/app/a/": a path must not end with /
+    set a - | 2 error: line 2: standard input has the shell's commands, so it cannot have data
+    get a --superuser | 2 error: line 2: the login and the server are chosen when the shell starts
+    get 'a | 2 error: line 2: a quote or an escape is not closed
+    get | 2 error: line 2: the following required arguments were not provided: <PATH>
+    acl | 2 error: line 2: a subcommand is missing
+    lss | 2 error: line 2: unrecognized subcommand 'lss'
+    "#);
     assert_eq!(zk.paths(), before);
 }
 
