@@ -54,6 +54,7 @@ use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::forecast::Forecast;
+use crate::ensemble::history::Outcome;
 
 /// A statically typed, namespaced Kubernetes resource.
 pub(crate) trait Object:
@@ -109,8 +110,16 @@ pub struct Cluster {
 pub(crate) struct JournalNote {
     pub(crate) cluster: Cluster,
     pub(crate) name: EnsembleName,
-    /// The step that begins, or `None` if the ensemble and its data are gone.
-    pub(crate) step: Option<String>,
+    pub(crate) news: News,
+}
+
+pub(crate) enum News {
+    /// A step begins.
+    Step(String),
+    /// The ensemble and its data are gone.
+    Gone,
+    /// The command has finished with this ensemble, and goes on to another.
+    End(Outcome),
 }
 
 /// What a change does while a command with the same goal holds the lease.

@@ -46,12 +46,14 @@ use k8s_openapi::api::core::v1::ConfigMap;
 
 use crate::cluster::Cluster;
 use crate::cluster::JournalNote;
+use crate::cluster::News;
 use crate::ensemble::Observed;
 use crate::ensemble::forecast::Forecast;
 use crate::ensemble::intent::name::EnsembleName;
 use crate::ensemble::setting_change::SettingChange;
 use crate::ensemble::store::applied_record;
 use crate::error::Error;
+use crate::error::Exit;
 use crate::poll::Pace;
 use crate::text::Text;
 use crate::text::text;
@@ -82,20 +84,25 @@ impl Context<'_> {
     /// Adds a step to this command's entry in the ensemble's history. A command without a step gets
     /// no entry. The text must hold no secret.
     pub(crate) fn record_step(&self, name: &EnsembleName, step: impl Display) {
-        self.note(name, Some(step.to_string()));
+        self.note(name, News::Step(step.to_string()));
     }
 
     /// Deletes the history when the command ends, because the ensemble's data is gone.
     pub(crate) fn forget_history(&self, name: &EnsembleName) {
-        self.note(name, None);
+        self.note(name, News::Gone);
     }
 
-    fn note(&self, name: &EnsembleName, step: Option<String>) {
+    /// Ends the entry for one of several ensembles that a command changes.
+    pub(crate) fn record_end(&self, name: &EnsembleName, exit: Exit) {
+        self.note(name, News::End(history::outcome(exit)));
+    }
+
+    fn note(&self, name: &EnsembleName, news: News) {
         if let Some(journal) = &self.cluster.journal {
             drop(journal.send(JournalNote {
                 cluster: self.cluster.clone(),
                 name: name.clone(),
-                step,
+                news,
             }));
         }
     }

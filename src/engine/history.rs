@@ -12,6 +12,7 @@ use tokio::sync::oneshot;
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
 use crate::cluster::JournalNote;
+use crate::cluster::News;
 use crate::cluster::change::history;
 use crate::cluster::change::lease_and_fencing::current_user;
 use crate::ensemble::EnsembleName;
@@ -38,11 +39,7 @@ pub(crate) async fn recording(
     let (end, ended) = oneshot::channel();
     let work = async {
         let result = work.await;
-        let _ = end.send(match result.as_ref().map_or_else(Error::exit, |it| *it) {
-            Exit::Success => Outcome::Succeeded,
-            Exit::Interrupted | Exit::Terminated => Outcome::Interrupted,
-            _ => Outcome::Failed,
-        });
+        let _ = end.send(outcome(result.as_ref().map_or_else(Error::exit, |it| *it)));
         result
     };
     let (result, ()) = join(work, Box::pin(record(ui, command, notes, ended))).await;
@@ -66,12 +63,21 @@ async fn record(
         };
         let further = std::iter::from_fn(|| notes.try_recv().ok());
         for note in first.into_iter().chain(further) {
-            if records.iter().all(|it| it.name != note.name) {
-                records.push(Record::new(&note, command).await);
-            }
-            for record in records.iter_mut().filter(|it| it.name == note.name) {
-                record.is_forgotten = note.step.is_none();
-                note.step.iter().for_each(|it| record.entry.add_step(it));
+            let is_meant = |it: &Record| {
+                it.name == note.name && it.cluster.namespace == note.cluster.namespace
+            };
+            let index = match records.iter().position(is_meant) {
+                Some(index) => index,
+                None if matches!(note.news, News::End(_)) => continue,
+                None => {
+                    records.push(Record::new(&note, command).await);
+                    records.len() - 1
+                }
+            };
+            match note.news {
+                News::Step(step) => records[index].entry.add_step(&step),
+                News::Gone => records[index].is_forgotten = true,
+                News::End(outcome) => records.remove(index).end(ui, outcome).await,
             }
         }
         for record in &mut records {
@@ -79,18 +85,16 @@ async fn record(
             drop(record.write().await);
         }
     };
-    for record in &mut records {
-        record.entry.outcome = outcome;
-        let [saved, emitted] = record.write().await;
-        if let Err(why) = saved {
-            let name = &record.name;
-            ui.warning(&format!(
-                "the history of ensemble {name} is not updated; {why}"
-            ));
-        }
-        if let Err(why) = emitted {
-            ui.status(&format!("note: no Event records this change; {why}"));
-        }
+    for record in records {
+        record.end(ui, outcome).await;
+    }
+}
+
+pub(super) fn outcome(exit: Exit) -> Outcome {
+    match exit {
+        Exit::Success => Outcome::Succeeded,
+        Exit::Interrupted | Exit::Terminated => Outcome::Interrupted,
+        _ => Outcome::Failed,
     }
 }
 
@@ -116,6 +120,20 @@ impl Record {
             entry: HistoryEntry::new(now, user.unwrap_or("unknown".to_owned()), command),
             is_forgotten: false,
             emitted: None,
+        }
+    }
+
+    async fn end(mut self, ui: &Ui, outcome: Outcome) {
+        self.entry.outcome = outcome;
+        let [saved, emitted] = self.write().await;
+        if let Err(why) = saved {
+            let name = &self.name;
+            ui.warning(&format!(
+                "the history of ensemble {name} is not updated; {why}"
+            ));
+        }
+        if let Err(why) = emitted {
+            ui.status(&format!("note: no Event records this change; {why}"));
         }
     }
 

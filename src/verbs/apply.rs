@@ -128,9 +128,13 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: ApplyArgs) -> Res
             ui.data("---\n")?;
         }
         ui.skip_repeated_warnings();
-        let Err(error) = Box::pin(apply(&Context { ui, cluster }, file, &args)).await else {
-            continue;
-        };
+        let context = &Context { ui, cluster };
+        let result = Box::pin(apply(context, file, &args)).await;
+        context.record_end(
+            &file.name,
+            result.as_ref().map_or_else(Error::exit, |()| Exit::Success),
+        );
+        let Err(error) = result else { continue };
         if index + 1 == targets.len()
             || matches!(
                 error.kind,

@@ -5,6 +5,8 @@ use std::time::Duration;
 use serde_json::Value;
 
 use crate::apply::apply;
+use crate::apply::document;
+use crate::apply::with_file;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
@@ -197,4 +199,15 @@ async fn status_mentions_a_change_for_an_hour_and_a_report_has_all() {
         .succeeded();
     let files = crate::report::unpacked(&file);
     assert!(files["history.json"].contains("create zk --replicas 3"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_ensemble_of_one_apply_has_its_own_outcome() {
+    let world = recording("").await;
+    let other = document("image: 'zookeeper:3.4.14'").replace("name: zk", "name: other");
+    let files = format!("{}\n---\n{other}", document("memory: 2Gi"));
+    with_file(&world, "apply --yes", files).await.failed();
+    let last = items(&world).await.pop().unwrap();
+    assert!(last["command"].as_str().unwrap().starts_with("apply"));
+    assert_eq!(last["outcome"], "succeeded");
 }
