@@ -13,7 +13,7 @@ use crate::ensemble::moment::RequestedMoment;
 use crate::ensemble::zxid::parse_hex;
 
 /// Where `s3://` leads.
-#[derive(Args, Clone, Debug, Default)]
+#[derive(Args, Clone, Debug, Default, PartialEq)]
 pub(crate) struct S3EndpointFlags {
     /// Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]
     #[arg(long = "s3-endpoint", id = "s3_endpoint", value_name = "URL", value_parser = parse_endpoint_url)]

@@ -63,7 +63,7 @@ const MEMORY: [&str; 2] = ["64Mi", "1Gi"];
 const CPU_MILLIS: i128 = 100;
 
 /// The destination of scheduled backups.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Store {
     /// A PersistentVolumeClaim.
     Claim(String),

@@ -35,7 +35,7 @@ const DEFAULT_KEEP_COUNT: Option<NonZeroU32> = NonZeroU32::new(7);
 pub(crate) const COMPRESSIONS: [&str; 2] = ["gzip", "zstd"];
 
 /// A complete schedule.
-#[derive(Clone, Debug, Parser)]
+#[derive(Clone, Debug, PartialEq, Parser)]
 #[command(no_binary_name = true, disable_help_flag = true)]
 pub(crate) struct ScheduleFlags {
     #[arg(long, value_parser = cron::schedule)]

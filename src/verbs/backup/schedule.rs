@@ -132,7 +132,12 @@ async fn set_schedule(
     if flags.dry_run == DryRun::None && job.is_some() {
         confirm_losses(context, earlier.as_ref(), &complete)?;
     }
-    apply_schedule(context, &schedule, image, flags.dry_run).await
+    apply_schedule(context, &schedule, image, flags.dry_run).await?;
+    let is_same = earlier.as_ref() == Some(&complete) && current.as_deref() == Some(schedule.image);
+    if flags.dry_run == DryRun::None && !is_same {
+        context.record_step(name, format!("schedule backups at {at:?}"));
+    }
+    Ok(())
 }
 
 /// `backup schedule`: prints the objects without contacting a cluster.
@@ -211,7 +216,6 @@ async fn apply_schedule(
         return print();
     }
     write_schedule(context.cluster, &documents).await?;
-    context.record_step(name, format!("schedule backups at {:?}", schedule.cron));
     context.print_api_warnings();
     let (at, store, flags) = (schedule.cron, schedule.store, schedule.flags.join(" "));
     context.ui.status(&format!(
