@@ -18,9 +18,11 @@ use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
+use crate::plan::guard::restarts;
 use crate::plan::incident;
 use crate::plan::rolling::stop_and_start::start;
 use crate::plan::rolling::stop_and_start::stop;
+use crate::plan::simulate::Plan;
 use crate::plan::step::Step;
 use crate::ui::Format;
 use crate::workflow::change::Change;
@@ -65,8 +67,8 @@ impl StartOrStop<'_> {
 }
 
 impl Phases for StartOrStop<'_> {
-    /// No server is stopped for the sake of its next pod, so the guard has nothing to judge.
-    async fn check_servers(&self, _: &Change<'_>, preview: &Preview) -> Result<(), Error> {
+    /// Every server gets a new pod at the start, so a stop needs all that a restart needs.
+    async fn check_servers(&self, change: &Change<'_>, preview: &Preview) -> Result<(), Error> {
         let seen = &preview.seen;
         let refusal = |why: &str| {
             let text = format!("cannot stop ensemble {}: {why}", seen.name);
@@ -87,7 +89,13 @@ impl Phases for StartOrStop<'_> {
             let error = refusal("a change is unfinished, and needs running servers");
             Err(with_step(error, incident::next_step(seen)))
         } else {
-            Ok(())
+            let steps = restarts(seen.serving().map(|(it, _)| &it.id));
+            let plan = Plan {
+                steps: steps.clone(),
+                waits: None,
+            };
+            let seen = seen.clone();
+            change.check_servers(&Preview { seen, plan }, &steps).await
         }
     }
 

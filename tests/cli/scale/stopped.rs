@@ -91,6 +91,10 @@ async fn a_stop_that_would_lose_data_or_strand_a_change_is_refused() {
             .api
             .store(|store| store.kubectl(&["delete", &claim]));
     }
+    let unstartable = World::with_zk().await;
+    unstartable
+        .api
+        .store(|store| store.remove("secrets", "zk-identity"));
     let updating = World::with_zk().await;
     let evict = Trigger::Always("create pods/zk-server-2-0/eviction");
     updating.api.fault(evict, ApiFault::Forbidden);
@@ -98,6 +102,7 @@ async fn a_stop_that_would_lose_data_or_strand_a_change_is_refused() {
     for (world, why) in [
         (ephemeral, "ephemeral"),
         (terminating, "being deleted"),
+        (unstartable, "zk-identity"),
         (updating, "unfinished"),
     ] {
         world.api.reset();
