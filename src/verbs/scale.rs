@@ -159,9 +159,8 @@ pub(crate) async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, 
 
 /// Whether the goal is the size of an ensemble that is stopped, or whose stop or start is unfinished.
 fn starts(args: &ScaleArgs, goal: Goal, seen: &Observed) -> bool {
-    let mut sets = seen.members.values().filter_map(|it| it.workload.as_ref());
     let is_stopped = seen.is_stopped()
-        || sets.any(|it| it.is_suspended)
+        || seen.has_suspended_server()
         || seen
             .change
             .as_ref()

@@ -73,11 +73,12 @@ pub(super) fn stopped(seen: &Observed) -> Option<NextStep> {
     let (ids, names): (Vec<ServerId>, Vec<&String>) =
         stopped.map(|(id, it)| (id, &it.name)).unzip();
     ids.first()?;
-    if let Some(ensemble) = seen.ensemble().filter(|_| seen.is_suspended()) {
+    let who = servers(ids.iter().copied());
+    if let Some(ensemble) = seen.ensemble().filter(|_| seen.has_suspended_server()) {
         let start = scale_command(&seen.name, ensemble.replicas, 0);
         let step = NextStep::new(
-            "the ensemble was stopped with scale --replicas 0",
-            "start it",
+            format!("scale --replicas 0 has stopped {who}"),
+            "start the ensemble",
         );
         return Some(
             step.command(start)
@@ -85,7 +86,6 @@ pub(super) fn stopped(seen: &Observed) -> Option<NextStep> {
                 .about(ids),
         );
     }
-    let who = servers(ids.iter().copied());
     let cause = if seen.is_stopped() {
         "the ensemble is stopped, because its StatefulSets were scaled to 0".to_owned()
     } else {

@@ -75,6 +75,12 @@ async fn an_interrupted_stop_or_start_can_go_either_way() {
         world.api.fault(patch, ApiFault::Forbidden);
         scale(first).await.failed();
         world.api.reset();
+        let status = world.zk("status zk").await.stdout;
+        assert!(
+            status.contains("kubectl zk scale zk --replicas 3")
+                && !status.contains("kubectl scale"),
+            "{status}"
+        );
         scale(then).await.succeeded();
         assert_eq!(verdict(&world).await, expected, "{first}, {then}");
     }

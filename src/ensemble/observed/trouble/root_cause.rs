@@ -184,6 +184,11 @@ impl Observed {
         self.is_managed() && sets.peek().is_some() && sets.all(|it| it.replicas == 0)
     }
 
+    pub(crate) fn has_suspended_server(&self) -> bool {
+        let mut sets = self.members.values().filter_map(|it| it.workload.as_ref());
+        sets.any(|it| it.is_suspended)
+    }
+
     /// Whether the ensemble is stopped on purpose, by `scale --replicas 0`.
     pub(crate) fn is_suspended(&self) -> bool {
         let mut sets = self.members.values().filter_map(|it| it.workload.as_ref());
