@@ -71,6 +71,11 @@ pub(crate) fn intent(map: Option<&ConfigMap>) -> Intent {
     }
 }
 
+/// Whether the intent asks for deletion protection, even if its other settings cannot be read.
+pub(crate) fn mentions_deletion_protection(map: &ConfigMap) -> bool {
+    entry(map, INTENT).is_some_and(|it| it.contains("\"deletionProtection\""))
+}
+
 pub(crate) fn previous_intent(map: &ConfigMap) -> serde_json::Result<Option<Ensemble>> {
     entry(map, BEFORE).map(parse_settings).transpose()
 }

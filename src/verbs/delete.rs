@@ -38,8 +38,10 @@ use crate::ensemble::Permission;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::duration::duration;
+use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::settings::servers::DELETION_PROTECTION;
+use crate::ensemble::store;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Exit;
@@ -180,7 +182,7 @@ pub(crate) async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit,
     };
     let attempt = Attempt::of("delete");
     if let Some(seen) = &seen {
-        require_unprotected(seen)?;
+        require_unprotected(context, seen).await?;
         lease::check_conflict(context, seen, &goal, &attempt).await?;
         check_adoption(context, seen)?;
         if args.delete_data && !args.no_wait {
@@ -281,7 +283,9 @@ async fn delete(
     };
     let perform = async |lease: &ChangeLease<'_>| {
         let now = observe(context.cluster, &args.name, ProbeOptions::default()).await;
-        now.iter().flatten().try_for_each(require_unprotected)?;
+        if let Ok(Some(now)) = &now {
+            require_unprotected(context, now).await?;
+        }
         lease.mark_begun();
         let now = now?;
         if let Some(now) = &now {
@@ -309,16 +313,22 @@ fn warn_of_other_disks(context: &Context<'_>, seen: &Observed, objects: &[OwnedO
     }
 }
 
-fn require_unprotected(seen: &Observed) -> Result<(), Error> {
-    if !seen.ensemble().is_some_and(|it| it.deletion_protection) {
+async fn require_unprotected(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
+    let name = &seen.name;
+    let is_protected = if let Intent::Unreadable(_) = seen.intent {
+        let intent = context.cluster.get(&name.intent()).await?;
+        intent
+            .as_ref()
+            .is_some_and(store::mentions_deletion_protection)
+    } else {
+        seen.ensemble().is_some_and(|it| it.deletion_protection)
+    };
+    if !is_protected {
         return Ok(());
     }
-    let text = format!(
-        "cannot delete ensemble {}: it is protected against deletion",
-        seen.name
-    );
-    let change = seen.advice(&DELETION_PROTECTION.set("false"));
-    Err(Error::new(Kind::Refused, text).hint(text!("to remove the protection: {}", change)))
+    let text = format!("cannot delete ensemble {name}: it is protected against deletion");
+    let update = DELETION_PROTECTION.set("false").command(name);
+    Err(Error::new(Kind::Refused, text).hint(update.purpose("to remove the protection")))
 }
 
 /// Fails if data that should be retained would be lost.

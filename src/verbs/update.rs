@@ -3,6 +3,7 @@
 //! work.
 
 mod args;
+mod deletion_protection;
 mod desired_state;
 
 use crate::engine::Context;
@@ -13,6 +14,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::settings::pods::DISRUPTION_BUDGET;
+use crate::ensemble::settings::servers::DELETION_PROTECTION;
 use crate::ensemble::settings::servers::STORAGE;
 use crate::error::Error;
 use crate::error::Exit;
@@ -69,6 +71,14 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
 /// Applies the update. Stops at the first server that does not come back.
 pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "update").await?;
+    if let Some(current) = first.ensemble().filter(|it| it.deletion_protection)
+        && only_unprotects(&args)
+    {
+        return Box::pin(deletion_protection::remove(
+            context, &first, current, &args.how,
+        ))
+        .await;
+    }
     let mut desired = desired_ensemble(context, &args, &first).await?;
     let is_changed = first.ensemble() != Some(&desired);
     let is_due = desired.needs_upgrade() && has_only_a_name(&args);
@@ -131,8 +141,17 @@ pub(crate) async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit,
 }
 
 fn has_only_a_name(args: &UpdateArgs) -> bool {
-    args.change == UpdateFlags::default()
-        && args.unset.is_empty()
+    args.change == UpdateFlags::default() && has_only_settings(args)
+}
+
+fn only_unprotects(args: &UpdateArgs) -> bool {
+    let mut flags = UpdateFlags::default();
+    flags.set(DELETION_PROTECTION, ["false".to_owned()]);
+    args.change == flags && has_only_settings(args)
+}
+
+fn has_only_settings(args: &UpdateArgs) -> bool {
+    args.unset.is_empty()
         && args.disks.storage_class.is_none()
         && !(args.undo || args.force_conflicts || args.disks.replace_disks)
 }

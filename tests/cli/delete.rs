@@ -386,8 +386,33 @@ async fn a_protected_ensemble_is_refused_until_the_printed_update() {
         said.unwrap().1.trim().clone_into(&mut hint);
     }
     assert!(world.api.was_dry());
+    world.zk("scale zk --replicas 0 --yes").await.succeeded();
+    world
+        .api
+        .store(|store| store.remove("statefulsets", "zk-server-2"));
     world.typed(&hint).await.succeeded();
     world.zk("delete zk --yes").await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_protection_holds_if_other_settings_cannot_be_read() {
+    let world = World::default();
+    world
+        .zk("create zk --deletion-protection")
+        .await
+        .succeeded();
+    world.api.store(|store| {
+        store.change("configmaps", "zk", |map| {
+            let text = &mut map["data"]["ensemble.json"];
+            *text = text
+                .as_str()
+                .unwrap()
+                .replacen("replicas", "replics", 1)
+                .into();
+        });
+    });
+    let refused = world.zk("delete zk --delete-data --yes").await;
+    assert!(refused.failed().stderr.contains("protected"), "{refused}");
 }
 
 #[tokio::test(start_paused = true)]
