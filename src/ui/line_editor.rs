@@ -3,9 +3,12 @@
 //!
 //! The library blocks, so it has a thread of its own, and the caller can keep a session alive.
 
+use std::cell::Cell;
 use std::io;
 use std::path::PathBuf;
 use std::sync::mpsc;
+use std::time::Duration;
+use std::time::Instant;
 
 use rustyline::Behavior;
 use rustyline::CompletionType;
@@ -23,6 +26,9 @@ use crate::ui::terminal::escape;
 
 const HISTORY_LINES: usize = 1000;
 
+/// Nobody reads a prompt and answers it in less time.
+const REACTION_TIME: Duration = Duration::from_millis(50);
+
 /// The position of the text to replace, and the texts that can replace it.
 pub(crate) type Completions = (usize, Vec<String>);
 
@@ -30,6 +36,8 @@ pub(crate) type Completions = (usize, Vec<String>);
 pub(crate) enum Typed {
     /// Enter. A paste can have several lines.
     Text(String),
+    /// A line that was typed before its prompt, as in a paste that the terminal does not bracket.
+    Ahead(String),
     /// Tab, after this text. The editor waits for the answer.
     Tab(String, mpsc::Sender<Completions>),
     /// Ctrl-C.
@@ -44,6 +52,7 @@ pub(crate) struct LineEditor {
     prompts: mpsc::Sender<(String, bool)>,
     typed: Mutex<UnboundedReceiver<Typed>>,
     history_file: Option<PathBuf>,
+    is_reading: Cell<bool>,
     /// The terminal's settings, which a signal during a prompt would leave changed.
     #[cfg(unix)]
     settings: Option<rustix::termios::Termios>,
@@ -63,6 +72,7 @@ impl LineEditor {
             prompts,
             typed: Mutex::new(typed),
             history_file,
+            is_reading: Cell::new(false),
             #[cfg(unix)]
             settings: rustix::termios::tcgetattr(io::stdin()).ok(),
         })
@@ -75,7 +85,10 @@ impl LineEditor {
 
     /// It is safe to cancel.
     pub(crate) async fn next(&self) -> Typed {
-        self.typed.lock().await.recv().await.unwrap_or(Typed::End)
+        self.is_reading.set(true);
+        let typed = self.typed.lock().await.recv().await;
+        self.is_reading.set(matches!(typed, Some(Typed::Tab(..))));
+        typed.unwrap_or(Typed::End)
     }
 
     /// Like `Ui::confirm`, but does not block.
@@ -86,7 +99,7 @@ impl LineEditor {
             match self.next().await {
                 Typed::Tab(..) => {}
                 Typed::Text(it) => return matches!(it.trim().to_lowercase().as_str(), "y" | "yes"),
-                Typed::Cancel | Typed::End | Typed::Failure(_) => return false,
+                Typed::Ahead(_) | Typed::Cancel | Typed::End | Typed::Failure(_) => return false,
             }
         }
     }
@@ -96,6 +109,7 @@ impl LineEditor {
         if let Some(file) = &self.history_file
             && let Ok(config) = config()
         {
+            drop(file.parent().map(std::fs::create_dir));
             let mut history = FileHistory::with_config(&config);
             drop(history.add(line).and_then(|_| history.append(file)));
         }
@@ -106,6 +120,10 @@ impl LineEditor {
 impl Drop for LineEditor {
     fn drop(&mut self) {
         if let Some(settings) = &self.settings {
+            // The editor turns bracketed paste off only when it has read a line.
+            if self.is_reading.get() {
+                drop(io::Write::write_all(&mut io::stderr(), b"\x1b[?2004l\n"));
+            }
             let now = rustix::termios::OptionalActions::Now;
             let _ = rustix::termios::tcsetattr(io::stdin(), now, settings);
         }
@@ -129,12 +147,17 @@ fn edit(
         drop(editor.load_history(&file));
     }
     for (prompt, is_recalled) in prompts {
+        let began = Instant::now();
         drop(typed.send(match editor.readline(&prompt) {
             Ok(text) => {
                 if is_recalled {
                     editor.add_history_entry(&text)?;
                 }
-                Typed::Text(text)
+                if began.elapsed() < REACTION_TIME {
+                    Typed::Ahead(text)
+                } else {
+                    Typed::Text(text)
+                }
             }
             Err(ReadlineError::Interrupted | ReadlineError::Signal(_)) => Typed::Cancel,
             Err(ReadlineError::Eof) => Typed::End,

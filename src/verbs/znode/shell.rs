@@ -146,7 +146,9 @@ impl Shell<'_> {
     async fn converse(&mut self, editor: &LineEditor) -> Result<(), Error> {
         let ui = self.client.context.ui;
         ui.status("`help` lists the commands, and Ctrl-D ends the shell");
-        while let Some(text) = self.read(editor).await? {
+        let mut has_failed = false;
+        while let Some(text) = self.read(editor, has_failed).await? {
+            has_failed = false;
             if let Err(error) = self.client.check_expiry() {
                 ui.warning(&text!("{}; this is a new one", error));
             }
@@ -160,6 +162,7 @@ impl Shell<'_> {
                     // The rest of a paste may rely on this line.
                     Err(error) => {
                         error.print(ui);
+                        has_failed = true;
                         break;
                     }
                 }
@@ -168,8 +171,13 @@ impl Shell<'_> {
         Ok(())
     }
 
-    /// Returns what was typed at a prompt, or `None` at the end.
-    async fn read(&mut self, editor: &LineEditor) -> Result<Option<String>, Error> {
+    /// Returns what was typed at a prompt, or `None` at the end. After a failure, it skips the lines
+    /// that were typed ahead.
+    async fn read(
+        &mut self,
+        editor: &LineEditor,
+        has_failed: bool,
+    ) -> Result<Option<String>, Error> {
         let flags = self.client.flags;
         let other = if flags.superuser {
             "superuser"
@@ -180,11 +188,17 @@ impl Shell<'_> {
             flags.login.as_deref().unwrap_or(other),
             &self.client.seen.name,
         );
-        editor.prompt(&format!("{login}@{name}:{}> ", self.grammar.directory()));
+        let prompt = format!("{login}@{name}:{}> ", self.grammar.directory());
+        editor.prompt(&prompt);
         loop {
             let next = interruptible(async { Ok::<_, Ended>(editor.next().await) });
             match self.client.while_waiting(next).await {
-                Ok(Typed::Text(text)) => return Ok(Some(text)),
+                Ok(Typed::Ahead(_)) if has_failed => {
+                    let ui = self.client.context.ui;
+                    ui.status("skipped, because it was typed before that error");
+                    editor.prompt(&prompt);
+                }
+                Ok(Typed::Text(text) | Typed::Ahead(text)) => return Ok(Some(text)),
                 Ok(Typed::Tab(text, answer)) => {
                     let found = completion::complete(&mut self.client, &self.grammar, &text);
                     drop(answer.send(Box::pin(found).await));

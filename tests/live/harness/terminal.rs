@@ -85,6 +85,12 @@ impl Terminal {
         self.tmux(&["send-keys", "-l", "--", text]);
     }
 
+    /// Pastes text, in brackets if the program has asked for them.
+    pub(crate) fn pastes(&self, text: &str) {
+        self.tmux(&["set-buffer", "--", text]);
+        self.tmux(&["paste-buffer", "-p"]);
+    }
+
     /// Presses one key by tmux's name: `Tab`, `Enter`, `C-c`.
     pub(crate) fn presses(&self, key: &str) {
         self.tmux(&["send-keys", key]);
