@@ -221,11 +221,22 @@ impl Shell<'_> {
         }
         let ui = self.client.context.ui;
         ui.assume_yes(line.has_consent);
+        let is_edit =
+            matches!(&line.action, Action::Znode(it) if matches!(**it, ZnodeCommand::Edit(_)));
+        // Ctrl-C belongs to an editor, which would otherwise outlive its file.
+        let stop = async {
+            loop {
+                match signal().await {
+                    Ended::Interrupted if is_edit => {}
+                    ended => return ended,
+                }
+            }
+        };
         // The command comes first, because it can say how far it has got.
         let result = tokio::select! {
             biased;
             result = self.perform(&line.action) => result,
-            ended = signal() => Err(ended.into()),
+            ended = stop => Err(ended.into()),
         };
         let is_watch =
             matches!(&line.action, Action::Znode(it) if matches!(**it, ZnodeCommand::Watch(_)));
