@@ -128,3 +128,22 @@ fn an_expired_session_ends_a_script() {
     );
     assert_eq!(zk.requests(&["set"]), []);
 }
+
+#[test]
+fn a_copy_to_the_current_znode_becomes_its_child() {
+    let zk = Fixture::new(&["/a/b=kept", "/c=new"]);
+    let lines = [
+        "cd /a/b",
+        "cp zk:/c zk:. --yes",
+        "cp zk:c zk:.. --yes",
+        "get .",
+        "get c",
+        "get ../c",
+    ];
+    assert!(
+        script(&zk, &lines)
+            .succeeded()
+            .stdout
+            .ends_with("\nkept\nnew\nnew\n")
+    );
+}

@@ -231,7 +231,14 @@ fn adapt(command: Command, parent: &str, directory: &Directory) -> Command {
             ("copy_from" | "copy_to", ..) => arg.value_parser(move |it: &str| {
                 it.strip_prefix(ZNODE_PREFIX)
                     .map_or(Ok(it.to_owned()), |path| {
-                        resolve(path).map(|path| format!("{ZNODE_PREFIX}{path}"))
+                        // As with cp, a file is copied into `.`, and does not replace it.
+                        let slash = if matches!(path.rsplit('/').next(), Some("." | "..")) {
+                            "/"
+                        } else {
+                            ""
+                        };
+                        resolve(&format!("{path}{slash}"))
+                            .map(|path| format!("{ZNODE_PREFIX}{path}"))
                     })
             }),
             (id, ..) if SESSION_ARGUMENTS.contains(&id) => arg.hide(true),
