@@ -11,6 +11,7 @@ use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::ensemble::Observed;
+use crate::ensemble::Zxid;
 use crate::ensemble::suggestion::command;
 use crate::error::Error;
 use crate::error::Kind;
@@ -84,11 +85,17 @@ impl<'a> ZnodeClient<'a> {
             match self.try_each_server().await? {
                 Ok(session) => return Ok(session),
                 Err(Some(OpenSessionError::Session(SessionError::SessionExpired))) => {
-                    self.options().into_iter().for_each(|it| it.resume = None);
+                    if let Some(options) = self.options() {
+                        (options.resume, options.last_zxid_seen) = (None, Zxid::default());
+                    }
                     self.shell.iter_mut().for_each(|it| it.has_expired = true);
                     return Err(expiry_error());
                 }
                 Err(why) if deadline <= Instant::now() => {
+                    // Servers with new data turn away a client that has seen a later transaction.
+                    if let Some(options) = self.options() {
+                        options.last_zxid_seen = Zxid::default();
+                    }
                     let name = &self.seen.name;
                     let text = format!("no server of ensemble {name} has taken over the session");
                     let error = why
