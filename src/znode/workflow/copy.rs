@@ -445,7 +445,8 @@ async fn download(
             overwritten,
         })
     };
-    interruptible(work)
+    client
+        .while_waiting(interruptible(work))
         .await
         .map_err(|error: Error| error.hint(CONTINUE_HINT))
 }

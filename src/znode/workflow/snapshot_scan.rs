@@ -67,15 +67,19 @@ pub(crate) async fn take(
         return Ok(None);
     }
     context.ui.status("copying a snapshot from the leader");
+    let name = &client.seen.name.clone();
     let capture = BackupCapture {
         context,
-        name: &client.seen.name,
+        name,
         needs: &[],
         with_settings: false,
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };
-    match Box::pin(capture.copy_leader(TIMEOUT)).await {
+    match client
+        .while_waiting(Box::pin(capture.copy_leader(TIMEOUT)))
+        .await
+    {
         Ok(backup) => {
             if !backup.manifest.is_good() {
                 note_not_atomic(context.ui);
