@@ -36,7 +36,8 @@ impl LocalPort {
 
     pub(crate) async fn accept(&self) -> io::Result<LocalClient> {
         let (stream, _) = self.listener.accept().await?;
-        stream.set_nodelay(true)?;
+        // It fails if the client has left already, which the first read will show.
+        drop(stream.set_nodelay(true));
         Ok(LocalClient(stream))
     }
 }
