@@ -76,7 +76,15 @@ async fn every_change_is_listed_and_nothing_else() {
     ] {
         world.zk(line).await.succeeded();
     }
-    insta::assert_snapshot!(story(&world).await, @"");
+    insta::assert_snapshot!(story(&world).await, @r"
+    dev | succeeded | create zk --tls=both | create the ensemble
+    dev | succeeded | scale zk --replicas 5 | issue the certificate of the client ports
+    dev | succeeded | update zk --memory 2Gi | save the settings: config.initLimit: 10 (default) -> 19 (default), memory: 1Gi -> 2Gi
+    dev | succeeded | user create zk app | add the user to the ensemble's list
+    dev | succeeded | tls rotate zk | issue the certificate of the quorum ports
+    dev | succeeded | tls client zk app --secret | issue a certificate for app to Secret zk-tls-app
+    dev | succeeded | delete zk | delete the ensemble, but keep its disks
+    ");
     assert_eq!(events(&world).len(), 2 * 7);
     world.zk("delete zk --delete-data --yes").await.succeeded();
     assert_eq!(world.api.object("configmaps", "zk.history"), None);
