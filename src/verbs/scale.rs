@@ -21,6 +21,7 @@ use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::plan::members::scale::Goal;
+use crate::plan::rolling::stop_and_start::is_start;
 use crate::rights::groups::RECORD_CHANGE;
 use crate::rights::groups::needs;
 use crate::rights::verb_spec::Group;
@@ -123,7 +124,8 @@ pub(crate) async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, 
     }
     let first = require_managed(context, &args.name, "scale").await?;
     let goal = goal(&args, &first);
-    if stops || starts(&args, goal, &first) {
+    let has_size = args.current_replicas.is_none_or(|it| it == goal.voters);
+    if stops || has_size && is_start(goal, &first) {
         let change = StartOrStop {
             context,
             size: (!stops).then_some(goal.voters),
@@ -155,20 +157,6 @@ pub(crate) async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, 
     };
     Box::pin(scale::run(context, &options, &first)).await?;
     Ok(Exit::Success)
-}
-
-/// Whether the goal is the size of an ensemble that is stopped, or whose stop or start is unfinished.
-fn starts(args: &ScaleArgs, goal: Goal, seen: &Observed) -> bool {
-    let is_stopped = seen.is_stopped()
-        || seen.has_suspended_server()
-        || seen
-            .change
-            .as_ref()
-            .is_some_and(|it| it.aim.starts_or_stops());
-    is_stopped
-        && seen.ensemble().is_some_and(|it| it.roles() == goal.roles())
-        && args.current_replicas.is_none_or(|it| it == goal.voters)
-        && !args.delete_data
 }
 
 /// Sizes that are not given stay as they are.

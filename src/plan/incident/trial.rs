@@ -16,6 +16,7 @@ use crate::plan::members::scale;
 use crate::plan::rolling::move_disks;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::restart;
+use crate::plan::rolling::stop_and_start;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
 use crate::plan::run_state::Run;
@@ -115,6 +116,10 @@ fn makes_progress(seen: &Observed, verb: &str, flags: &[&str]) -> Option<bool> {
                 observers: observers.unwrap_or(current.observers),
                 delete_data: flags.contains(&"--delete-data"),
             };
+            if stop_and_start::is_start(size, seen) {
+                let goal = ChangeGoal::start_or_stop(Some(size.voters));
+                return Some(begins(seen, &goal, stop_and_start::start));
+            }
             let next = |seen: &Observed, run: &Run| scale::next(size, seen, run);
             begins(seen, &goal(Operation::Scale), next)
         }

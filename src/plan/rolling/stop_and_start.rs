@@ -7,6 +7,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::plan::durable_majority_checks::retention_refusal;
+use crate::plan::members::scale::Goal;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
 use crate::plan::rolling::restart::Targets;
@@ -36,6 +37,17 @@ pub(crate) fn stop(seen: &Observed, run: &Run) -> Next {
     } else {
         Next::Done
     }
+}
+
+/// Whether a scale is to the size of an ensemble that is stopped, or whose stop or start is unfinished.
+pub(crate) fn is_start(goal: Goal, seen: &Observed) -> bool {
+    let is_stopped = seen.is_stopped()
+        || seen.has_suspended_server()
+        || seen
+            .change
+            .as_ref()
+            .is_some_and(|it| it.aim.starts_or_stops());
+    is_stopped && !goal.delete_data && seen.ensemble().is_some_and(|it| it.roles() == goal.roles())
 }
 
 pub(crate) fn start(seen: &Observed, run: &Run) -> Next {
