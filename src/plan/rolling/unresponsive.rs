@@ -82,7 +82,7 @@ impl Rollout<'_> {
     }
 
     /// Returns the servers that an earlier run of this change has left hung. The cause may have been
-    /// fixed since, so each run begins by giving each of them one new pod.
+    /// fixed since, so each run begins by giving one of them a new pod, whatever the others' state.
     pub(super) fn left_hung(&self) -> impl Iterator<Item = ServerId> {
         let has_begun = self.seen.updating || !self.changes_settings;
         let election = self.run.leaderless().min(self.election_timeout());
