@@ -426,3 +426,21 @@ async fn the_daily_run_keeps_a_protection_that_its_file_lacks() {
     let refused = world.zk("delete zk --yes").await;
     assert!(refused.failed().stderr.contains("protected"), "{refused}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_undo_brings_back_only_the_protection() {
+    let world = World::default();
+    for line in [
+        "create zk --deletion-protection",
+        "update zk --memory 2Gi",
+        "update zk --deletion-protection=false",
+        "update zk --undo",
+    ] {
+        world.zk(line).await.succeeded();
+    }
+    let file = world.zk("export zk").await.stdout;
+    assert!(
+        file.contains("deletionProtection: true") && file.contains("memory: 2Gi"),
+        "{file}"
+    );
+}

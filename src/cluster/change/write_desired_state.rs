@@ -82,6 +82,19 @@ pub(crate) async fn edit_intents(
     write_intent(cluster, seen, &edit(current), before.as_ref(), json!({})).await
 }
 
+/// Like `edit_intents`, but an edit outside an update becomes the one that `--undo` reverts.
+pub(crate) async fn edit_undoably(
+    cluster: &Cluster,
+    seen: &Observed,
+    current: &Ensemble,
+    edit: fn(&Ensemble) -> Ensemble,
+) -> Result<Written, Fault> {
+    if seen.updating {
+        return edit_intents(cluster, seen, current, edit).await;
+    }
+    write_intent(cluster, seen, &edit(current), Some(current), json!({})).await
+}
+
 /// Records how far the update to the observed intent has come, if that has not changed since.
 pub(crate) async fn record_progress(
     cluster: &Cluster,

@@ -2,7 +2,7 @@
 //! be deleted may be stopped or broken, and any other update needs its servers.
 
 use crate::cluster::change::write_desired_state::Written;
-use crate::cluster::change::write_desired_state::set_intent;
+use crate::cluster::change::write_desired_state::edit_undoably;
 use crate::engine::Context;
 use crate::engine::driver::DriveResult;
 use crate::engine::file_warning::warn_if_declared;
@@ -40,14 +40,11 @@ pub(super) async fn remove(
         return Err(busy());
     }
     warn_if_declared(context, seen);
-    let desired = Ensemble {
-        deletion_protection: false,
-        ..current.clone()
-    };
+    let desired = unprotected(current);
     let changes = current.changes(&desired, naming(&how.output));
     let step = Step::WriteIntent {
         changes: changes.iter().map(ToString::to_string).collect(),
-        desired: desired.clone().into(),
+        desired: desired.into(),
     };
     if how.dry_run != DryRun::None {
         print_dry_run(
@@ -59,7 +56,7 @@ pub(super) async fn remove(
         )?;
         return Ok(Exit::Success);
     }
-    if set_intent(context.cluster, seen, &desired, &seen.leaving).await? == Written::Stale {
+    if edit_undoably(context.cluster, seen, current, unprotected).await? == Written::Stale {
         return Err(busy());
     }
     context.record_step(&seen.name, &step);
@@ -69,4 +66,11 @@ pub(super) async fn remove(
     };
     print_result(context, &how.output, &result, "updated").await?;
     Ok(Exit::Success)
+}
+
+fn unprotected(ensemble: &Ensemble) -> Ensemble {
+    Ensemble {
+        deletion_protection: false,
+        ..ensemble.clone()
+    }
 }
