@@ -73,7 +73,10 @@ pub(crate) fn intent(map: Option<&ConfigMap>) -> Intent {
 
 /// Whether the intent asks for deletion protection, even if its other settings cannot be read.
 pub(crate) fn mentions_deletion_protection(map: &ConfigMap) -> bool {
-    entry(map, INTENT).is_some_and(|it| it.contains("\"deletionProtection\""))
+    entry(map, INTENT).is_some_and(|it| {
+        it.replace(char::is_whitespace, "")
+            .contains(r#""deletionProtection":true"#)
+    })
 }
 
 pub(crate) fn previous_intent(map: &ConfigMap) -> serde_json::Result<Option<Ensemble>> {

@@ -327,7 +327,11 @@ async fn require_unprotected(context: &Context<'_>, seen: &Observed) -> Result<(
         return Ok(());
     }
     let text = format!("cannot delete ensemble {name}: it is protected against deletion");
-    let update = DELETION_PROTECTION.set("false").command(name);
+    let update = match seen.ensemble() {
+        Some(_) => DELETION_PROTECTION.set("false").command(name),
+        // No update can read these settings.
+        None => command!("kubectl edit configmap {}", name),
+    };
     Err(Error::new(Kind::Refused, text).hint(update.purpose("to remove the protection")))
 }
 

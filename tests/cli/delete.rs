@@ -412,7 +412,8 @@ async fn the_protection_holds_if_other_settings_cannot_be_read() {
         });
     });
     let refused = world.zk("delete zk --delete-data --yes").await;
-    assert!(refused.failed().stderr.contains("protected"), "{refused}");
+    let hint = "to remove the protection: kubectl edit configmap zk";
+    assert!(refused.failed().stderr.contains(hint), "{refused}");
 }
 
 #[tokio::test(start_paused = true)]
