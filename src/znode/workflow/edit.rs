@@ -127,7 +127,8 @@ async fn run_editor(file: &Path) -> Result<(), Error> {
 #[cfg(not(windows))]
 fn editor_command(editor: &str, file: &Path) -> Command {
     let mut command = Command::new("sh");
-    let script = format!("{editor} \"$1\"");
+    // dash would end with a Ctrl-C that the editor has handled.
+    let script = format!("trap : INT; {editor} \"$1\"");
     command.args(["-c", &script, "sh"]).arg(file);
     command
 }
