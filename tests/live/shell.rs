@@ -23,7 +23,9 @@ fn a_shell_keeps_its_session_and_its_terminal() {
     let at_prompt = || {
         await_until("the prompt is back", || {
             terminal.screen().trim_end().ends_with("app@zk:/app>")
-        })
+        });
+        // After an error, the shell skips a line that follows its prompt at once.
+        std::thread::sleep(std::time::Duration::from_millis(300));
     };
     let has_lock = || {
         namespace

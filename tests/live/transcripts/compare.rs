@@ -17,6 +17,8 @@ fn stable_lines<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
             .trim_end()
     });
     let lines = lines.filter(|line| !is_progress(line) && !is_together(line));
+    // It has an age, and the name of whoever runs the test.
+    let lines = lines.filter(|line| !line.starts_with("last change: "));
     let lines = normalize_restart_order(lines);
     let mut lines: Vec<String> = lines.iter().map(|line| masked(line)).collect();
     lines.dedup_by(|line, before| line.is_empty() && before.is_empty());
