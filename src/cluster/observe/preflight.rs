@@ -40,6 +40,7 @@ use crate::manifest::user_records::IdentityRecords;
 use crate::observation::object_facts;
 use crate::observation::object_facts::Versions;
 use crate::observation::object_facts::qualified_name;
+use crate::observation::object_facts::stateful_set::workload;
 
 /// The desired and the existing objects, and their versions.
 pub(crate) struct Preflight {
@@ -56,6 +57,8 @@ pub(crate) struct Preflight {
     pub(crate) withheld: Vec<String>,
     /// Whether a StatefulSet, a Service or the budget exists, which `delete` would have removed.
     pub(crate) is_deployed: bool,
+    /// Whether `scale --replicas 0` has stopped a server.
+    pub(crate) is_suspended: bool,
     /// Whether a claim is much younger than its server, and so has replaced another.
     pub(crate) has_replaced_disk: bool,
     /// The identity, if it has the copy of the seal.
@@ -148,6 +151,8 @@ pub(crate) async fn preflight(
     };
     let progress = ours.and_then(store::update_progress).unwrap_or_default();
     let withheld = progress.pending.iter().map(|id| name.stateful_set(*id));
+    let is_suspended =
+        with_desired_names(&sets, &objects.stateful_sets).any(|it| workload(it).is_suspended);
     Ok(Preflight {
         withheld: withheld
             .filter(|it| sets.iter().any(|set| set.name_any() == *it))
@@ -155,6 +160,7 @@ pub(crate) async fn preflight(
         is_deployed: objects.wanted_budget().and(budget).is_some()
             || 0 < with_desired_names(&all_services, &objects.services).count()
             || 0 < with_desired_names(&sets, &objects.stateful_sets).count(),
+        is_suspended,
         has_replaced_disk: claims
             .iter()
             .any(|it| is_replacement(it, stateful_set_of(it, &sets, name), secret.as_ref())),

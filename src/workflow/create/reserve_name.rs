@@ -32,6 +32,7 @@ use crate::ensemble::intent::init_limit::INIT_LIMIT;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::suggestion::command;
+use crate::ensemble::suggestion::scale_command;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::security::check_security;
@@ -76,6 +77,11 @@ pub(super) async fn check(
         return Ok(None);
     }
     let begin = plan_creation(context, &found).await?;
+    if found.is_suspended && exists(&found) && !options.force_conflicts {
+        let text = format!("ensemble {} exists, and is stopped", ensemble.name);
+        let start = scale_command(&ensemble.name, ensemble.replicas, 0);
+        return Err(Error::new(Kind::Refused, text).hint(start.purpose("to start it")));
+    }
     let resolution = check_create_conflict(context, desired, &found)?;
     report_disk_reuse(context, &begin);
     let exists = exists(&found);

@@ -40,6 +40,8 @@ async fn it_stops_with_its_disks_and_starts_at_its_size() {
     for line in [
         "scale zk --replicas 5",
         "restart zk",
+        "create zk --replicas 3 --observers 1",
+        "backup zk -o /dev/null",
         "update zk --memory 2Gi",
     ] {
         let refused = world.zk(line).await;
