@@ -4,6 +4,7 @@
 
 mod completion;
 mod grammar;
+mod words;
 
 use std::io;
 

@@ -19,7 +19,8 @@ fn a_script_runs_in_one_session_with_relative_paths() {
     let outcome = script(
         &zk,
         &[
-            "\u{feff}cd app/config # a comment",
+            "\u{feff}cd app/config",
+            "# a comment",
             "",
             "pwd",
             "ls",
@@ -90,7 +91,7 @@ fn a_script_stops_at_its_first_error() {
     rm -r a/ --yes | 2 error: line 2: invalid value 'a/' for '<PATH>': invalid znode path "/app/a/": a path must not end with /
     set a - | 2 error: line 2: standard input has the shell's commands, so it cannot have data
     get a --superuser | 2 error: line 2: the login and the server are chosen when the shell starts
-    get 'a | 2 error: line 2: a quote or an escape is not closed
+    get 'a | 2 error: line 2: a word that begins with a quote must end at the next such quote
     get | 2 error: line 2: the following required arguments were not provided: <PATH>
     acl | 2 error: line 2: a subcommand is missing
     lss | 2 error: line 2: unrecognized subcommand 'lss'

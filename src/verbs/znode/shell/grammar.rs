@@ -18,10 +18,10 @@ use clap::parser::ValueSource;
 use crate::ensemble::znode_path::ZnodePath;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::text::shell::quote_posix;
 use crate::verbs::znode::ZnodeCommand;
 use crate::verbs::znode::args::exact_znode_path;
 use crate::verbs::znode::args::znode_path;
+use crate::verbs::znode::shell::words;
 
 /// The arguments that are fixed when the shell starts.
 const SESSION_ARGUMENTS: [&str; 6] = [
@@ -94,7 +94,7 @@ impl Grammar {
         let mut commands = root
             .no_binary_name(true)
             .subcommand_required(true)
-            .help_template("{subcommands}\n\n`help COMMAND` shows the flags of a command.\n")
+            .help_template("{subcommands}\n\n`help COMMAND` shows the flags of a command. Put quotes around a word with spaces.\n")
             .mut_subcommands(|it| adapt(it, "", &directory));
         commands.build();
         Self {
@@ -118,8 +118,7 @@ impl Grammar {
     /// Returns `None` for an empty line or a comment.
     pub(super) fn parse(&mut self, text: &str) -> Result<Option<Line>, Error> {
         let usage = |text: &str| Error::new(Kind::Usage, text.to_owned());
-        let words =
-            shlex::split(text).ok_or_else(|| usage("a quote or an escape is not closed"))?;
+        let words = words::split(text).map_err(usage)?;
         if words.is_empty() {
             return Ok(None);
         }
@@ -165,16 +164,21 @@ impl Grammar {
             args.is_ephemeral = is_typed("ephemeral_znode");
         }
         let kept: Vec<&str> = if CONFIDENTIAL_ARGUMENTS.into_iter().any(is_typed) {
-            names.into_iter().chain(raw("znode")).collect()
+            let ephemeral = is_typed("ephemeral_znode").then_some("-e");
+            names
+                .into_iter()
+                .chain(ephemeral)
+                .chain(raw("znode"))
+                .collect()
         } else {
-            words.iter().map(String::as_str).collect()
+            words
         };
         Ok(Some(Line {
             action,
             has_consent: is_typed("yes"),
             without_data: kept
                 .into_iter()
-                .map(quote_posix)
+                .map(words::quote)
                 .collect::<Vec<_>>()
                 .join(" "),
         }))
@@ -311,7 +315,8 @@ mod tests {
     fn the_history_file_gets_no_data_and_no_password() {
         let mut grammar = Grammar::new();
         for (line, kept) in [
-            ("ls -R 'a b' # hunter2", "ls -R 'a b'"),
+            ("ls -R 'a b'", "ls -R 'a b'"),
+            ("create a hunter2 --ephemeral", "create -e a"),
             ("set a hunter2 --version 3", "set a"),
             ("create a -p --acl digest:me:hunter2:r", "create a"),
             ("acl set a digest:me:hunter2:r", "acl set a"),
