@@ -224,6 +224,9 @@ impl Shell<'_> {
         ui.assume_yes(line.has_consent);
         let is_edit =
             matches!(&line.action, Action::Znode(it) if matches!(**it, ZnodeCommand::Edit(_)));
+        if is_edit && self.editor.is_none() {
+            return Err(Error::new(Kind::Usage, "edit needs a terminal").hint("use set"));
+        }
         // Ctrl-C belongs to an editor, which would otherwise outlive its file.
         let stop = async {
             loop {

@@ -74,6 +74,7 @@ fn a_script_stops_at_its_first_error() {
         "get",
         "acl",
         "lss",
+        "edit a",
     ] {
         let outcome = script(&zk, &["cd /app", line, "create /after"]);
         let error = outcome.stderr.lines().find(|it| it.starts_with("error"));
@@ -95,6 +96,7 @@ fn a_script_stops_at_its_first_error() {
     get | 2 error: line 2: the following required arguments were not provided: <PATH>
     acl | 2 error: line 2: a subcommand is missing
     lss | 2 error: line 2: unrecognized subcommand 'lss'
+    edit a | 2 error: line 2: edit needs a terminal
     "#);
     assert_eq!(zk.paths(), before);
 }
