@@ -80,7 +80,7 @@ impl LineEditor {
 
     /// Shows the prompt for a command. Call `next` until it returns something other than `Tab`.
     pub(crate) fn prompt(&self, text: &str) {
-        drop(self.prompts.send((escape::line(text), true)));
+        drop(self.prompts.send((escape::name(text), true)));
     }
 
     /// It is safe to cancel.
