@@ -87,7 +87,8 @@ impl ChangeHistory {
 
 impl View for ChangeHistory {
     fn table(&self, wide: bool) -> Table {
-        let heads = ["time", "user", "outcome", "duration", "command", "steps"];
+        let heads = ["time", "user", "outcome", "command", "steps"];
+        let heads = heads.into_iter().chain(wide.then_some("duration"));
         let mut table = Table::new(heads).with_key_columns(1);
         for change in &self.items {
             let tone = match change.outcome {
@@ -101,14 +102,17 @@ impl View for ChangeHistory {
                 }
                 all => all.join("; "),
             };
-            table.row([
-                Cell::new(&change.time),
-                Cell::new(&change.user),
-                Cell::new(change.outcome.as_str()).tone(tone),
-                Cell::new(duration(change.duration_seconds)),
-                Cell::new(&change.command),
-                Cell::new(steps),
-            ]);
+            table.row(
+                [
+                    Cell::new(&change.time),
+                    Cell::new(&change.user),
+                    Cell::new(change.outcome.as_str()).tone(tone),
+                    Cell::new(&change.command),
+                    Cell::new(steps),
+                ]
+                .into_iter()
+                .chain(wide.then(|| Cell::new(duration(change.duration_seconds)))),
+            );
         }
         table
     }
@@ -118,10 +122,14 @@ impl View for ChangeHistory {
     }
 }
 
-/// Describes the last change, if it is recent. The flags are left to `history`.
+/// Describes the last change, if it is recent.
 pub(crate) fn recent_change(entries: &[HistoryEntry], now: i64) -> Option<String> {
     let last = entries.last().filter(|it| now - it.seen < RECENT_SECS)?;
-    let command = last.command.split(" --").next()?;
+    // Half of a line is left for the command.
+    let command = match last.command.char_indices().nth(40) {
+        Some((end, _)) => format!("{}…", &last.command[..end]),
+        None => last.command.clone(),
+    };
     Some(escape::line(&format!(
         "last change: {command}, {} ago by {}, {}",
         duration((now - last.started).max(0)),

@@ -196,7 +196,7 @@ async fn status_mentions_a_change_for_an_hour_and_a_report_has_all() {
     let status = world.zk("status zk").await.stdout;
     assert_eq!(
         status.lines().nth(1),
-        Some("last change: create zk, 20m ago by dev, succeeded")
+        Some("last change: create zk --replicas 3, 20m ago by dev, succeeded")
     );
     age(&world, 2400);
     assert!(!world.zk("status zk").await.stdout.contains("last change"));
