@@ -65,6 +65,7 @@ pub(crate) struct PortForwardArgs {
     #[arg(value_parser = value_parsers::ensemble_member_or_sole, default_value = EnsembleName::SOLE, hide_default_value = true)]
     pub(crate) name: EnsembleName,
     /// Port to listen on, at 127.0.0.1 [default: a free one]
+    #[arg(value_parser = |it: &str| it.parse::<u16>().map_err(|_| "expected only the local port, as a number"))]
     port: Option<u16>,
     /// Command to run with the address in $ZOOKEEPER; its end and its exit code are the plugin's
     #[arg(last = true, value_hint = clap::ValueHint::CommandName)]
