@@ -265,6 +265,22 @@ pub(crate) async fn run(
     let mut found = found?;
     let security = Box::pin(security::resolve(context, &args, &found)).await?;
     let (text, notes) = text(context, &args, &found.string, &security.client)?;
+    if let Some(namespace) = &args.secret_namespace
+        && args.create_chroot
+        && args.dry_run == DryRun::None
+    {
+        // A Secret that cannot be written must not leave a znode behind.
+        let (string, client) = (&found.string, &security.client);
+        Box::pin(application_secret::write(
+            context,
+            &args,
+            namespace,
+            string,
+            client,
+            DryRun::Server,
+        ))
+        .await?;
+    }
     let chroot = found.string.chroot.clone();
     if args.create_chroot && !Box::pin(chroot::create(context, &args, &found, &security)).await? {
         // A dry run verifies the addresses without the znode that it did not create.
@@ -278,10 +294,12 @@ pub(crate) async fn run(
     context.print_api_warnings();
     if let Some(namespace) = &args.secret_namespace {
         let (string, client) = (&found.string, &security.client);
-        Box::pin(application_secret::write(
-            context, &args, namespace, string, client,
-        ))
-        .await?;
+        let done =
+            application_secret::write(context, &args, namespace, string, client, args.dry_run);
+        context.ui.data(&Box::pin(done).await?)?;
+        if let Ok((Intent::Known(ensemble), _)) = &intent {
+            application_secret::warn_unless_admitted(context, ensemble, namespace);
+        }
     } else {
         context.ui.data(&text)?;
     }

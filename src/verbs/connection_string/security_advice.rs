@@ -86,6 +86,10 @@ fn print_file_hints(context: &Context<'_>, args: &ConnectionStringArgs, security
         Some(_) if args.form == Some(ClientFormat::Patroni) => context
             .ui
             .status("note: for SASL, Patroni needs the Python package pure-sasl"),
+        Some(login) if args.secret_namespace.is_some() => context.ui.status(&format!(
+            "note: mount the Secret's key jaas.conf at {}",
+            login.jaas_file
+        )),
         Some(login) => hint(
             &format!("to print {}", login.jaas_file),
             &command!(

@@ -616,6 +616,17 @@ async fn an_application_gets_a_secret_in_its_own_namespace() {
         );
         assert!(!outcome.stderr.contains("hunter2"), "{outcome}");
     }
+    let said = world.zk(line).await.stderr;
+    let (_, update) = said.split_once("to admit it: ").expect(&said);
+    world
+        .typed(update.lines().next().unwrap())
+        .await
+        .succeeded();
+    let said = world.zk(&format!("{line} --chroot /shop")).await.stderr;
+    assert!(
+        said.contains("namespace default") && !said.contains("hint:"),
+        "{said}"
+    );
     world.api.store(|store| {
         let secret = store.objects.get_mut(&key).unwrap();
         let text = |key: &str| {
