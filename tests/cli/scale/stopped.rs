@@ -26,7 +26,23 @@ async fn it_stops_with_its_disks_and_starts_at_its_size() {
         .succeeded();
     assert!(world.api.was_dry());
     let stopped = world.zk("scale zk --replicas 0 --yes").await;
-    insta::assert_snapshot!(stopped, @"");
+    insta::assert_snapshot!(stopped, @r"
+    exit 0
+    --- stdout
+    stopped · 3 voters · disks kept
+    cause: scale --replicas 0 has stopped servers 1, 2, 3 and 4
+    next: start the ensemble
+      kubectl zk scale zk --replicas 3 -n default
+
+    SERVER   ROLE   STATE    POD   NODE   LAG   CLIENTS   LATENCY   AGE
+    1        -      no pod   -     -      -     -         -         -
+    2        -      no pod   -     -      -     -         -         -
+    3        -      no pod   -     -      -     -         -         -
+    4        -      no pod   -     -      -     -         -         -
+    --- stderr
+    stop servers 1, 2, 3 and 4, and keep the data
+    ensemble/zk stopped
+    ");
     assert_eq!(
         [
             count(&world, "pods/"),
