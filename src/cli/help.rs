@@ -206,7 +206,8 @@ mod tests {
             let name = verb.get_name();
             assert!(name == "options" || !for_verb(name).is_empty(), "{name}");
             for (_, line) in for_verb(name) {
-                let typed = line.split(['|', '>']).next().unwrap().replace('\'', "");
+                let typed = line.split(['|', '<', '>']).next().unwrap();
+                let typed = typed.replace('\'', "");
                 let words = std::iter::once("kubectl-zk").chain(typed.split_whitespace());
                 assert!(Cli::read(words).is_ok(), "{line}");
             }
