@@ -309,10 +309,12 @@ mod tests {
 
     #[test]
     fn a_healthy_ensemble_passes_every_applicable_rule() {
-        // The rules for certificates have their own fixture, and are unknown here.
+        // The rules for certificates and backups have their own fixtures. This one has neither.
+        let backups = of("no-backups", &complete_observation());
+        assert!(matches!(backups, Outcome::Found(_)));
         let [fine, found, unknown, skipped] = counts(&complete_observation());
         assert!(
-            50 < fine && (found, unknown, skipped) == (0, 4, 5),
+            50 < fine && (found, unknown, skipped) == (1, 4, 5),
             "{:?}",
             counts(&complete_observation())
         );
