@@ -94,7 +94,10 @@ impl Grammar {
         let mut commands = root
             .no_binary_name(true)
             .subcommand_required(true)
-            .help_template("{subcommands}\n\n`help COMMAND` shows the flags of a command. Put quotes around a word with spaces.\n")
+            .help_template(
+                "{subcommands}\n\n`help COMMAND` shows the flags of a command. \
+                 Put quotes around a word with spaces.\n",
+            )
             .mut_subcommands(|it| adapt(it, "", &directory));
         commands.build();
         Self {
