@@ -74,8 +74,8 @@ pub(crate) fn intent(map: Option<&ConfigMap>) -> Intent {
 /// Whether the intent asks for deletion protection, even if its other settings cannot be read.
 pub(crate) fn mentions_deletion_protection(map: &ConfigMap) -> bool {
     entry(map, INTENT).is_some_and(|it| {
-        it.replace(char::is_whitespace, "")
-            .contains(r#""deletionProtection":true"#)
+        let text = it.replace(char::is_whitespace, "");
+        text.contains(r#""deletionProtection""#) && !text.contains(r#""deletionProtection":false"#)
     })
 }
 

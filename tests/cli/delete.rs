@@ -395,25 +395,23 @@ async fn a_protected_ensemble_is_refused_until_the_printed_update() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_protection_holds_if_other_settings_cannot_be_read() {
-    let world = World::default();
-    world
-        .zk("create zk --deletion-protection")
-        .await
-        .succeeded();
-    world.api.store(|store| {
-        store.change("configmaps", "zk", |map| {
-            let text = &mut map["data"]["ensemble.json"];
-            *text = text
-                .as_str()
-                .unwrap()
-                .replacen("replicas", "replics", 1)
-                .into();
+async fn the_protection_holds_if_the_settings_cannot_be_read() {
+    for (word, typo) in [("replicas", "replics"), ("true", "True")] {
+        let world = World::default();
+        world
+            .zk("create zk --deletion-protection")
+            .await
+            .succeeded();
+        world.api.store(|store| {
+            store.change("configmaps", "zk", |map| {
+                let text = &mut map["data"]["ensemble.json"];
+                *text = text.as_str().unwrap().replace(word, typo).into();
+            });
         });
-    });
-    let refused = world.zk("delete zk --delete-data --yes").await;
-    let hint = "to remove the protection: kubectl edit configmap zk";
-    assert!(refused.failed().stderr.contains(hint), "{refused}");
+        let refused = world.zk("delete zk --delete-data --yes").await;
+        let hint = "to remove the protection: kubectl edit configmap zk";
+        assert!(refused.failed().stderr.contains(hint), "{refused}");
+    }
 }
 
 #[tokio::test(start_paused = true)]
