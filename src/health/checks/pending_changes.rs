@@ -189,15 +189,17 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
     let is_marked = |id: &ServerId| seen.claim_of(*id).is_none_or(|it| it.marked);
     let is_recorded = seen.remembered || !seen.knows_claims() || seen.disks.iter().any(is_marked);
+    // A stop conflicts with `create`, and `scale` cannot end it without the settings.
+    let starting = |it: Suggestion| it.arg_if(seen.has_suspended_server(), "--force-conflicts");
     let (what, fix) = if lives && !is_recorded {
         (
             format!(
                 "{missing}, and no disk records its settings: add any other flags that it was created with"
             ),
-            create_as_observed(seen),
+            starting(create_as_observed(seen)),
         )
     } else if lives {
-        (missing, command!("kubectl zk create {}", name))
+        (missing, starting(command!("kubectl zk create {}", name)))
     } else {
         (
             format!("{missing}: a delete and a create collided, and nothing was written yet"),

@@ -148,3 +148,14 @@ async fn the_daily_run_leaves_it_stopped() {
     assert!(world.api.was_dry());
     assert_eq!(verdict(&world).await, "stopped");
 }
+
+#[tokio::test(start_paused = true)]
+async fn status_leads_out_of_a_stop_whose_settings_are_lost() {
+    let world = World::with_zk().await;
+    world.zk("scale zk --replicas 0 --yes").await.succeeded();
+    world.api.store(|store| store.remove("configmaps", "zk"));
+    let (status, create) = (world.zk("status zk").await, "create zk --force-conflicts");
+    assert!(status.stdout.contains(create), "{status}");
+    world.zk(create).await.succeeded();
+    assert_eq!(verdict(&world).await, "healthy");
+}
