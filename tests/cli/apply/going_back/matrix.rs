@@ -44,7 +44,7 @@ const MISTAKES: &[Mistake] = &[
 const OTHER_FIELDS: &str = "replicas observers storage storageClass ephemeral tlsNames serviceType \
     serviceAnnotations loadBalancerSourceRanges nodePorts externalTrafficPolicy ipFamilyPolicy \
     networkPolicy allowFrom runAsUser labels annotations users clientCertificates backup monitoring \
-    disruptionBudget";
+    disruptionBudget deletionProtection";
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Way {
