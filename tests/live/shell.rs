@@ -81,6 +81,6 @@ fn a_shell_keeps_its_session_and_its_terminal() {
     terminal.await_screen("exit-143");
     assert!(!has_lock());
     enter("[ $modes = $(stty -g) ]; echo modes-$?", "modes-0");
-    enter("clear; cat ~/.kube/*history", "create lock\n");
+    enter("clear; cat ~/.kube/*history", "create -e lock\n");
     assert!(!terminal.screen().contains("hunter2"));
 }
