@@ -14,7 +14,8 @@ write_reads() {
 
 part_shell() {
     recreate
-    printf 'create /read%s some-value\n' {0..9} | quietly zk shell bench
+    printf 'create /read%s some-value\n' {0..9} >"$scratch/reads"
+    quietly shell_reads
     write_reads 1000
     alternate shell_reads zkcli_reads
     row s shell_reads 'A script of 1,000 reads in `shell`' zkcli_reads '`zkCli.sh` in a pod'
