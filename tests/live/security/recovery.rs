@@ -3,6 +3,7 @@
 use crate::create_failures::run_hint;
 use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_until;
 use crate::security::client::Client;
 use crate::security::client::NO_AUTH;
 use crate::security::fixture;
@@ -35,6 +36,11 @@ fn the_old_client_logs_in_after_the_namespace_is_lost() {
         run_hint(&format!("cd {} && {line}", folder.path().display()));
     }
 
+    // A node routes a new Service after a delay, and `zkCli.sh` does not repeat a read.
+    await_until("the client Service accepts connections", || {
+        let connect = ["bash", "-c", ": </dev/tcp/zk-client/2182"];
+        zk.in_pod(1, &connect).code == Some(0)
+    });
     let shell = ["exec", "-i", &zk.pod(1), "--", "bash"];
     let read = namespace.kubectl_with(&shell, Some(&client)).ok();
     for value in ["by-password", "by-certificate"] {
