@@ -11,13 +11,13 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::api::GetParams;
 use kube::api::Patch;
-use kube::api::PatchParams;
 use kube::api::PostParams;
 use serde_json::Map;
 use serde_json::Value;
 use serde_json::json;
 
 use crate::cluster::Cluster;
+use crate::cluster::change::lease_and_fencing::patch_params;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::history::HistoryEntry;
@@ -40,10 +40,7 @@ pub(crate) async fn save(
     entry: &HistoryEntry,
 ) -> Result<(), Fault> {
     let (api, object) = (cluster.api::<ConfigMap>(), name.history());
-    let params = PatchParams {
-        field_manager: Some(labels::MANAGER.to_owned()),
-        ..PatchParams::default()
-    };
+    let params = patch_params();
     let merge = async |data: Value| {
         let patch = Patch::Merge(json!({ "data": data }));
         Ok::<_, Fault>(api.patch(&object, &params, &patch).await?)

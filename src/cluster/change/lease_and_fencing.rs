@@ -215,7 +215,7 @@ pub(crate) fn annotation(change: &Announcement) -> String {
     serde_json::to_string(change).unwrap_or_default()
 }
 
-fn patch_params() -> PatchParams {
+pub(super) fn patch_params() -> PatchParams {
     PatchParams {
         field_manager: Some(labels::MANAGER.to_owned()),
         ..PatchParams::default()

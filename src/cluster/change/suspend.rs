@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::api::Patch;
-use kube::api::PatchParams;
 use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::change::concurrent_writes::write_all;
+use crate::cluster::change::lease_and_fencing::patch_params;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -23,10 +23,7 @@ pub(crate) async fn set_suspended(
     let members = servers.iter().filter_map(|id| seen.members.get(id));
     let sets: Vec<_> = members.filter_map(|it| it.workload.as_ref()).collect();
     let api = &cluster.api::<StatefulSet>();
-    let params = &PatchParams {
-        field_manager: Some(labels::MANAGER.to_owned()),
-        ..PatchParams::default()
-    };
+    let params = &patch_params();
     let written = write_all(&sets, |set| async move {
         let patch = Patch::Merge(json!({
             "metadata": {
