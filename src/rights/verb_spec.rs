@@ -33,6 +33,16 @@ pub(crate) enum Group {
 /// The formats of the verbs that change an ensemble step by step.
 pub(crate) const STEP_FORMATS: &[&str] = &["json", "yaml", "name", "jsonpath=", "custom-columns="];
 
+/// The `-o` formats of a verb that prints a table.
+pub(crate) const TABLE_FORMATS: &[&str] = &[
+    "wide",
+    "json",
+    "yaml",
+    "name",
+    "jsonpath=",
+    "custom-columns=",
+];
+
 impl VerbSpec {
     /// Describes a subcommand or a flag that has permissions of its own. `name` is
     /// `VERB.SUBCOMMAND`, which `rbac` accepts like the name of a verb.

@@ -43,6 +43,7 @@ use crate::rights::requirement::PORT_FORWARD;
 use crate::rights::requirement::optional;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::TABLE_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::tools::cluster::client_services::ClientService;
 use crate::tools::view::connection::Connection;
@@ -92,14 +93,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
         required(PORT_FORWARD, "create", "the same"),
         optional("configmaps", "get", "which clients the ensemble admits"),
     ],
-    formats: &[
-        "wide",
-        "json",
-        "yaml",
-        "name",
-        "jsonpath=",
-        "custom-columns=",
-    ],
+    formats: TABLE_FORMATS,
 };
 
 /// Print the connection string for clients

@@ -15,6 +15,7 @@ use crate::flags::value_parsers;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::TABLE_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::view::history::ChangeHistory;
@@ -36,14 +37,7 @@ pub(crate) const VERB: VerbSpec = VerbSpec {
         ),
         DISCOVER_UNMANAGED,
     ],
-    formats: &[
-        "wide",
-        "json",
-        "yaml",
-        "name",
-        "jsonpath=",
-        "custom-columns=",
-    ],
+    formats: TABLE_FORMATS,
 };
 
 /// List the last 100 commands that changed an ensemble: when, who, which steps, and how each ended
