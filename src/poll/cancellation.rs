@@ -16,6 +16,7 @@ pub(crate) enum Ended {
     Interrupted,
     /// SIGTERM.
     #[error("terminated")]
+    #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has SIGTERM"))]
     Terminated,
 }
 
