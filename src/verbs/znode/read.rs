@@ -14,14 +14,23 @@ use crate::znode::view::owner::describe_owner;
 use crate::znode::workflow::client::ZnodeClient;
 use crate::znode::workflow::owners;
 use crate::znode::workflow::watch::follow;
+use crate::zookeeper::message::stat_and_acl::Stat;
 
 pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &ReadArgs) -> Result<(), Error> {
     if !args.output.is_human_readable() {
         return stat(client, args).await;
     }
-    let ui = client.context.ui;
     let (data, stat) = client.data(&args.path).await?;
-    match data.as_deref() {
+    print_data(client, data.as_deref(), &stat).await
+}
+
+pub(super) async fn print_data(
+    client: &ZnodeClient<'_>,
+    data: Option<&[u8]>,
+    stat: &Stat,
+) -> Result<(), Error> {
+    let ui = client.context.ui;
+    match data {
         data if !ui.stdout_is_terminal() => {
             let data = data.unwrap_or_default();
             // A script's next output would continue the line.

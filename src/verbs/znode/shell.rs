@@ -7,8 +7,10 @@ mod grammar;
 mod words;
 
 use std::io;
+use std::iter;
 
 use clap::Args;
+use futures::FutureExt as _;
 
 use crate::cluster::Env;
 use crate::cluster::observe::minimal_pod_observation::observe_pods;
@@ -32,14 +34,19 @@ use crate::verbs::znode::NEEDS;
 use crate::verbs::znode::ZnodeCommand;
 use crate::verbs::znode::args::SessionArgs;
 use crate::verbs::znode::execute;
+use crate::verbs::znode::read::print_data;
 use crate::verbs::znode::shell::grammar::Action;
 use crate::verbs::znode::shell::grammar::Builtin;
 use crate::verbs::znode::shell::grammar::Grammar;
+use crate::verbs::znode::shell::grammar::Line;
 use crate::znode::workflow::client::ZnodeClient;
 use crate::znode::workflow::server_choice::Workload;
 
 /// It is in the directory of the default kubeconfig.
 const HISTORY_FILE: &str = "kubectl-zk-shell-history";
+
+/// The most reads of a script that are sent together. Their answers wait in memory.
+const MOST_READS: usize = 64;
 
 pub(crate) const VERB: VerbSpec = VerbSpec {
     name: "shell",
@@ -108,6 +115,9 @@ pub(crate) async fn run(context: &Context<'_>, args: ShellArgs) -> Result<Exit, 
     result.map(|()| Exit::Success)
 }
 
+/// A command, an empty line, or the reason why a line is invalid.
+type Parsed = Result<Option<Line>, Error>;
+
 struct Shell<'a> {
     client: ZnodeClient<'a>,
     grammar: Grammar,
@@ -122,26 +132,49 @@ enum Then {
 
 impl Shell<'_> {
     async fn run_script(&mut self) -> Result<(), Error> {
-        let mut lines = self.client.context.ui.input_lines().map_err(input_error)?;
-        for number in 1_u64.. {
-            let next = interruptible(async { Ok::<_, Error>(lines.recv().await) });
-            let Some(line) = self.client.while_waiting(next).await? else {
-                break;
+        let mut input = self.client.context.ui.input_lines().map_err(input_error)?;
+        let mut number = 0_u64;
+        loop {
+            let next = interruptible(async { Ok::<_, Error>(input.recv().await) });
+            let Some(first) = self.client.while_waiting(next).await? else {
+                return self.client.check_expiry();
             };
-            let work = async {
-                self.client.check_expiry()?;
-                let line = line.map_err(input_error)?;
-                self.run_line(line.trim_start_matches('\u{feff}')).await
-            };
-            let then = work.await.map_err(|error| Error {
-                message: text!("line {number}: {}", error.message),
-                ..error
-            })?;
-            if then == Then::Exit {
+            let arrived = iter::once(first).chain(iter::from_fn(|| input.try_recv().ok()));
+            for line in interruptible(self.read_ahead(arrived).map(Ok::<_, Error>)).await? {
+                number += 1;
+                let work = async {
+                    self.client.check_expiry()?;
+                    self.run_line(line).await
+                };
+                let then = work.await.map_err(|error| Error {
+                    message: text!("line {number}: {}", error.message),
+                    ..error
+                })?;
+                if then == Then::Exit {
+                    return self.client.check_expiry();
+                }
+            }
+        }
+    }
+
+    /// Parses the lines up to the first that is not a `get`, and sends their reads together.
+    async fn read_ahead(&mut self, input: impl Iterator<Item = io::Result<String>>) -> Vec<Parsed> {
+        let mut lines: Vec<Parsed> = Vec::new();
+        for text in input.take(MOST_READS) {
+            let text = text.map_err(input_error);
+            lines.push(text.and_then(|it| self.grammar.parse(it.trim_start_matches('\u{feff}'))));
+            if lines.last().and_then(path_to_get).is_none() {
                 break;
             }
         }
-        self.client.check_expiry()
+        let paths: Vec<&str> = lines.iter().map_while(path_to_get).collect();
+        if 1 < paths.len() {
+            let answers = self.client.read_ahead(&paths).await;
+            for (line, (data, stat)) in lines.iter_mut().flatten().flatten().zip(answers) {
+                line.action = Action::Print(data, stat);
+            }
+        }
+        lines
     }
 
     async fn converse(&mut self, editor: &LineEditor) -> Result<(), Error> {
@@ -154,6 +187,7 @@ impl Shell<'_> {
                 ui.warning(&text!("{}; this is a new one", error));
             }
             for line in text.lines() {
+                let line = self.grammar.parse(line);
                 match self.run_line(line).await {
                     Ok(Then::Continue) => {}
                     Ok(Then::Exit) => return Ok(()),
@@ -213,8 +247,8 @@ impl Shell<'_> {
         }
     }
 
-    async fn run_line(&mut self, text: &str) -> Result<Then, Error> {
-        let Some(line) = self.grammar.parse(text)? else {
+    async fn run_line(&mut self, line: Parsed) -> Result<Then, Error> {
+        let Some(line) = line? else {
             return Ok(Then::Continue);
         };
         if let Some(editor) = self.editor {
@@ -262,6 +296,7 @@ impl Shell<'_> {
         let (ui, client) = (self.client.context.ui, &mut self.client);
         match action {
             Action::Help(text) => ui.data(text)?,
+            Action::Print(data, stat) => print_data(client, data.as_deref(), stat).await?,
             Action::Builtin(Builtin::Exit) => return Ok(Then::Exit),
             Action::Builtin(Builtin::Pwd) => {
                 ui.data(&(escape::name(self.grammar.directory().as_str()) + "\n"))?;
@@ -285,6 +320,10 @@ impl Shell<'_> {
         }
         Ok(Then::Continue)
     }
+}
+
+fn path_to_get(line: &Parsed) -> Option<&str> {
+    line.as_ref().ok()?.as_ref()?.path_to_get()
 }
 
 /// A znode that the session may not read can have children that it may.

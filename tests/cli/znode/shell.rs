@@ -117,6 +117,28 @@ fn only_a_read_is_repeated_after_a_lost_answer() {
 }
 
 #[test]
+fn consecutive_reads_are_sent_together_and_pass_no_other_command() {
+    let zk = Fixture::new(&["/a=1", "/b=2", "/c/a=3"]);
+    let latency = std::time::Duration::from_millis(10);
+    zk.world.servers.traffic(|it| it.latency = Some(latency));
+    let lines = "get a;get b;set a 4;get a;get a;cd c;get a;get missing;get /b;set /b 5";
+    let outcome = script(&zk, &lines.split(';').collect::<Vec<_>>());
+    let printed = "1\n2\nznode /a updated to version 1\n4\n4\n3\n";
+    assert_eq!(outcome.failed().stdout, printed);
+    assert!(outcome.stderr.contains("line 8: "), "{outcome}");
+    assert_eq!(zk.requests(&["set"]).len(), 1);
+    assert_eq!(zk.world.servers.traffic(|it| it.most_in_flight), 3);
+}
+
+#[test]
+fn reads_that_were_sent_together_are_repeated_after_a_lost_answer() {
+    let zk = Fixture::new(&["/a=1", "/b=2"]);
+    zk.fault("get", 2, SessionFault::DropResponse);
+    let outcome = script(&zk, &["get a", "get b", "get a"]);
+    assert_eq!(outcome.succeeded().stdout, "1\n2\n1\n");
+}
+
+#[test]
 fn an_expired_session_ends_a_script() {
     let zk = Fixture::new(&["/a=1"]);
     zk.world.servers.traffic(|it| it.has_lost_sessions = true);

@@ -22,6 +22,7 @@ use crate::verbs::znode::ZnodeCommand;
 use crate::verbs::znode::args::exact_znode_path;
 use crate::verbs::znode::args::znode_path;
 use crate::verbs::znode::shell::words;
+use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// The arguments that are fixed when the shell starts.
 const SESSION_ARGUMENTS: [&str; 6] = [
@@ -58,6 +59,8 @@ pub(super) enum Action {
     Znode(Box<ZnodeCommand>),
     Builtin(Builtin),
     Help(String),
+    /// A `get` whose answer has arrived already.
+    Print(Option<Vec<u8>>, Stat),
 }
 
 pub(super) struct Line {
@@ -66,6 +69,19 @@ pub(super) struct Line {
     pub(super) has_consent: bool,
     /// The line for the history file.
     pub(super) without_data: String,
+}
+
+impl Line {
+    /// Returns the path if the line only prints a znode's data.
+    pub(super) fn path_to_get(&self) -> Option<&str> {
+        let Action::Znode(command) = &self.action else {
+            return None;
+        };
+        match &**command {
+            ZnodeCommand::Get(args) if args.output.is_human_readable() => Some(args.path.as_str()),
+            _ => None,
+        }
+    }
 }
 
 /// The current znode, which the parsers of paths share.

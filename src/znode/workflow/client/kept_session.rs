@@ -24,6 +24,9 @@ use crate::znode::workflow::login::SessionCredentials;
 use crate::znode::workflow::server_choice;
 use crate::znode::workflow::server_choice::Workload;
 use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::Request;
+use crate::zookeeper::message::reply;
+use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::session::ConnectOptions;
 
 /// As in zkCli. A command waits as long for a server.
@@ -131,6 +134,17 @@ impl<'a> ZnodeClient<'a> {
             }
         }
         Ok(Err(last))
+    }
+
+    /// Pipelines reads over the present connection, and returns the results before the first failure.
+    pub(crate) async fn read_ahead(&mut self, paths: &[&str]) -> Vec<(Option<Vec<u8>>, Stat)> {
+        let Some(session) = self.session.as_mut().filter(|it| it.is_fresh()) else {
+            return Vec::new();
+        };
+        let requests = paths.iter().map(|path| Request::GetData { path });
+        let replies = session.call_all(requests, reply::data_or_null).await;
+        let replies = replies.unwrap_or_default().into_iter();
+        replies.map_while(Result::ok).collect()
     }
 
     /// Fails once if the session has expired.
