@@ -6,16 +6,22 @@ through_kubectl() { hack/bench/data.py walk 127.0.0.1 "$kubectl_port"; }
 large_through_plugin() { through_plugin; }
 large_through_kubectl() { through_kubectl; }
 
+# Sets `kubectl_port` to a local port for the ensemble. The processes in `pids` end with the part.
+forward_with_kubectl() {
+    local output
+    exec {output}< <(exec timeout 1800 kubectl port-forward service/bench-client --namespace "$namespace" --address 127.0.0.1 :2181 2>/dev/null)
+    pids=($!)
+    trap 'kill "${pids[@]}" 2>/dev/null || :' EXIT
+    IFS=': ' read -r -u "$output" _ _ _ kubectl_port _
+}
+
 part_port_forward() {
-    local ours theirs
+    local output
     recreate
-    exec {ours}< <(exec timeout 900 "$plugin" port-forward bench --quiet --namespace "$namespace")
-    ours_pid=$!
-    exec {theirs}< <(exec timeout 900 kubectl port-forward service/bench-client --namespace "$namespace" --address 127.0.0.1 :2181 2>/dev/null)
-    theirs_pid=$!
-    trap 'kill "$ours_pid" "$theirs_pid" 2>/dev/null || :' EXIT
-    IFS=: read -r -u "$ours" _ plugin_port
-    IFS=': ' read -r -u "$theirs" _ _ _ kubectl_port _
+    forward_with_kubectl
+    exec {output}< <(exec timeout 900 "$plugin" port-forward bench --quiet --namespace "$namespace")
+    pids+=($!)
+    IFS=: read -r -u "$output" _ plugin_port
     client fill /small 1000 50
     alternate through_plugin through_kubectl
     row s through_plugin 'Connecting and reading 1,000 znodes through `port-forward`' through_kubectl '`kubectl port-forward`'
