@@ -1,5 +1,5 @@
 //! Forecasts how long a server takes to write a snapshot, to start and to get a full sync.
-//! `docs/measured.md` compares a forecast with a measurement.
+//! `docs/internals/measured.md` compares a forecast with a measurement.
 //! It holds the assumed costs of a znode in time and heap, and the heap share that a tree can take.
 
 use std::time::Duration;
