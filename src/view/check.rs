@@ -263,7 +263,7 @@ impl CheckedView {
             servers: Vec::new(),
             message,
             fix,
-            documentation: "docs/commands/check.md#before-create".to_owned(),
+            documentation: "docs/commands.md#before-create".to_owned(),
             log: Vec::new(),
             measurement: None,
             unknown_reason: None,

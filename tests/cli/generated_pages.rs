@@ -1,24 +1,15 @@
-//! Files generated from the CLI definition: completion scripts, man pages, and the top of each
-//! verb's page. These tests fail if a file is stale, and rewrite it with `UPDATE=1` (`make docs`).
+//! Files generated from the CLI definition: completion scripts and man pages. These tests fail if a
+//! file is stale, and rewrite it with `UPDATE=1` (`make docs`).
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
-use std::path::PathBuf;
 
 use clap::Arg;
 use clap::Command;
 use kubectl_zk::testing::command;
 
 use crate::fake::World;
-use crate::fake::command_lines::runnable_commands;
-
-/// Ends every help text. A page needs it only once.
-const POINTER_TO_OPTIONS: &str =
-    "\n\nUse \"kubectl zk options\" for flags that every verb accepts.";
-
-/// Marks the end of a page's generated part.
-const END: &str = "<!-- Up to here written from the command line by `make docs`; what follows is written by hand. -->\n";
 
 /// Asserts that a file has this text, or writes it if `UPDATE` is set.
 #[track_caller]
@@ -101,43 +92,16 @@ fn spelled(command: Command) -> Command {
         })
 }
 
-/// There is exactly one page per verb.
-#[tokio::test]
-async fn a_page_for_each_verb() {
-    let mut files = BTreeMap::new();
-    for verb in command().get_subcommands() {
-        let name = verb.get_name();
-        let path = format!("docs/commands/{name}.md");
-        files.insert(format!("{name}.md"), head(verb).await + &by_hand(&path));
-    }
-    assert_generated_dir("docs/commands", &files);
-}
-
-/// The generated part of a verb's page: its help, and that of each subcommand.
-async fn head(verb: &Command) -> String {
-    let mut text = section("#", verb.get_name()).await;
-    for (path, subcommand) in runnable_commands(verb) {
-        if !subcommand.is_hide_set() {
-            let help = section("##", &format!("{} {path}", verb.get_name())).await;
-            text += &help.replace(POINTER_TO_OPTIONS, "");
-        }
-    }
-    text + END
-}
-
-async fn section(level: &str, verb: &str) -> String {
-    let help = World::default().zk(&format!("{verb} --help")).await;
-    let help = &help.succeeded().stdout;
-    let (about, usage) = help.split_once("\nUsage: ").unwrap();
-    let about = about.trim().replace('<', "\\<");
-    let usage = format!("Usage: {}", usage.trim_end());
-    format!("{level} kubectl zk {verb}\n\n{about}\n\n```text\n{usage}\n```\n\n")
-}
-
-/// The part of a page after the generated one.
-fn by_hand(path: &str) -> String {
-    let file: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
-    let there = fs::read_to_string(file).unwrap_or_default();
-    let after = there.split_once(END).map(|(_, after)| after.to_owned());
-    after.unwrap_or_default()
+#[test]
+fn the_page_of_commands_has_an_example_for_each_verb() {
+    let page = include_str!("../../docs/commands.md");
+    let has_example = |verb: &&str| {
+        let mut sections = page.split("\n## ");
+        let section = sections.find(|it| it.lines().next() == Some(verb));
+        section.is_some_and(|it| it.contains(&format!("kubectl zk {verb}")))
+    };
+    let program = command();
+    let verbs = program.get_subcommands().map(Command::get_name);
+    let missing: Vec<&str> = verbs.filter(|verb| !has_example(verb)).collect();
+    assert!(missing.is_empty(), "{missing:?}");
 }

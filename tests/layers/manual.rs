@@ -11,7 +11,7 @@ fn the_index_lists_every_page() {
     let pages = pages();
     let names = pages.iter().filter_map(|it| it.strip_prefix("docs/"));
     let missing: Vec<&str> = names
-        .filter(|it| !it.starts_with("commands/") && *it != "README.md")
+        .filter(|it| *it != "README.md")
         .filter(|name| !links(&index).any(|it| it == *name))
         .collect();
     assert!(missing.is_empty(), "{missing:?}");

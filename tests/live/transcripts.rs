@@ -1,5 +1,6 @@
-//! Replays every transcript in the docs on the real cluster, and compares the output. `UPDATE=1`
-//! writes the actual output into the pages. `LIVE_ZOOKEEPER=3.9.6` runs the tour on that release.
+//! Replays the transcripts of the tour and the verbs on the real cluster, and compares the output.
+//! `UPDATE=1` writes the actual output into the pages. `LIVE_ZOOKEEPER=3.9.6` runs the tour on that
+//! release.
 
 mod compare;
 mod page;
@@ -22,44 +23,22 @@ use crate::transcripts::page::cut;
 use crate::transcripts::page::join;
 use crate::transcripts::release::on_release;
 
-/// The verbs' pages, which run in this order on one ensemble.
-const VERB_PAGES: [&str; 15] = [
-    "docs/commands/create.md",
-    "docs/commands/check.md",
-    "docs/commands/status.md",
-    "docs/commands/logs.md",
-    "docs/commands/exec.md",
-    "docs/commands/connection-string.md",
-    "docs/commands/scale.md",
-    "docs/commands/restart.md",
-    "docs/commands/update.md",
-    "docs/commands/diff.md",
-    "docs/commands/replace.md",
-    "docs/commands/repair.md",
-    "docs/commands/znode.md",
-    "docs/commands/rbac.md",
-    "docs/commands/delete.md",
-];
+const TOUR: &str = "docs/tour.md";
+const VERBS: &str = "tests/live/transcripts/verbs.md";
 
 #[live_test(tier = gate, area = docs, minutes = 3)]
 fn of_the_tour() {
-    replay_pages("tour", &["docs/tour.md"]);
+    replay_page("tour", TOUR);
 }
 
 #[live_test(tier = full, area = docs, minutes = 9)]
 fn of_the_verbs() {
-    replay_pages("verbs", &VERB_PAGES);
+    replay_page("verbs", VERBS);
 }
 
 #[test]
 fn none_is_left_out() {
-    let mut typed: Vec<&str> = VERB_PAGES.to_vec();
-    typed.push("docs/tour.md");
-    let left: Vec<String> = all()
-        .into_iter()
-        .filter(|path| !typed.contains(&path.as_str()))
-        .collect();
-    assert!(left.is_empty(), "nobody types the transcripts of {left:?}");
+    assert_eq!(all(), [TOUR, VERBS], "the pages with transcripts");
 }
 
 /// The indented lines of a page's section, which are commands without output.
@@ -81,23 +60,21 @@ pub(crate) fn code_blocks(page: &str, language: &str) -> Vec<String> {
         .collect()
 }
 
-/// Runs all commands of these pages in one namespace, which the pages call `demo`.
-fn replay_pages(test: &str, paths: &[&str]) {
+/// Runs all commands of a page in one namespace, which the page calls `demo`.
+fn replay_page(test: &str, path: &str) {
     let namespace = Namespace::new(test);
-    let mut wrong = String::new();
-    for path in paths {
-        let file = format!("{ROOT}/{path}");
-        let mut pieces = cut(&fs::read_to_string(&file).unwrap());
-        if let Some(release) = other_release() {
-            assert!(!rewrites_pages(), "the pages show the default release");
-            on_release(&mut pieces, &release);
-        }
-        for piece in &mut pieces {
-            wrong += &replay_piece(&namespace, path, piece);
-        }
-        if rewrites_pages() {
-            fs::write(file, join(&pieces)).unwrap();
-        }
+    let file = format!("{ROOT}/{path}");
+    let mut pieces = cut(&fs::read_to_string(&file).unwrap());
+    if let Some(release) = other_release() {
+        assert!(!rewrites_pages(), "the pages show the default release");
+        on_release(&mut pieces, &release);
+    }
+    let wrong: String = pieces
+        .iter_mut()
+        .map(|piece| replay_piece(&namespace, path, piece))
+        .collect();
+    if rewrites_pages() {
+        fs::write(file, join(&pieces)).unwrap();
     }
     assert!(wrong.is_empty(), "{wrong}");
 }

@@ -55,12 +55,9 @@ fn commands_in_the_source_parse() {
 #[test]
 fn commands_in_the_manual_parse() {
     check_files(&["README.md", "docs", "chart", "examples"], "md", |page| {
-        let written = page
-            .split_once("by `make docs`; what follows")
-            .map_or(page, |it| it.1);
-        // Headings, captions and transcripts of a refused value are not advice.
-        let skipped = Regex::new(r"(?m)^#.*|!\[[^\]]*|^\$ .*\nerror: invalid argument").unwrap();
-        skipped.replace_all(written, "").into_owned()
+        // Headings and captions are not advice.
+        let skipped = Regex::new(r"(?m)^#.*|!\[[^\]]*").unwrap();
+        skipped.replace_all(page, "").into_owned()
     });
 }
 
