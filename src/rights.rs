@@ -1,7 +1,6 @@
 //! Builds the RBAC Roles and bindings that grant the permissions which the verbs declare. The
-//! output of `rbac` and `docs/rbac.md` are generated from those declarations, and the CLI tests
-//! check each verb against them. It has the Role's default name, and the `resourceNames` for one
-//! ensemble.
+//! output of `rbac` is generated from those declarations, and the CLI tests check each verb against
+//! them. It has the Role's default name, and the `resourceNames` for one ensemble.
 
 pub(crate) mod groups;
 pub(crate) mod requirement;

@@ -2,7 +2,6 @@
 
 mod cases;
 mod missing_permissions;
-mod page;
 mod printed_roles;
 mod subjects;
 mod table;

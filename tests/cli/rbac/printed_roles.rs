@@ -109,7 +109,7 @@ const CASES: &[(Start, &str)] = &[
     (POLICY, "diff zk"),
 ];
 
-/// Commands with the arguments of `rbac` that `docs/rbac.md` names. `FOLDER/zk.yaml` describes a default ensemble.
+/// Commands with the arguments of `rbac` that `docs/permissions.md` names. `FOLDER/zk.yaml` describes a default ensemble.
 /// The fake cluster cannot run the preflight of `adopt`, so those cases resume an adoption.
 const CASES_WITH_ROLES: &[(&str, Start, &str)] = &[
     ("adopt", Start::AdoptionCommitted, "adopt old"),
