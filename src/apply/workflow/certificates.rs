@@ -261,7 +261,8 @@ fn declared_days(
     days.filter(|_| client.record().is_default(name))
 }
 
-/// Chooses the client certificates to issue. Those of `tls client --secret` are renewed too.
+/// Chooses the client certificates to issue. Those of `tls client --secret` are renewed too. A
+/// declared certificate is also issued again if its `days` have changed.
 fn issuances<'a>(
     name: &EnsembleName,
     declared: &BTreeMap<String, u32>,
@@ -362,7 +363,8 @@ async fn delete(context: &Context<'_>, ensemble: &EnsembleName, name: &str) -> R
     Ok(register_secrets(cluster, ensemble, |names| names.retain(|it| it != name)).await?)
 }
 
-/// Returns a domain whose certificate is about to expire, and has no CA to renew it.
+/// Returns a domain whose certificate is about to expire, and has no CA to renew it. Until then, a
+/// lost CA causes only a warning.
 fn unrenewable(stored: &StoredCertificates, now: i64) -> Option<TrustDomain> {
     stored.domains().find(|domain| {
         let secrets = stored.of(*domain);
