@@ -3,6 +3,11 @@
 //!
 //! Changes that follow each other closely form one incident, whichever sessions made them. The recurring
 //! work of a session, such as a heartbeat or the consumption of a queue, stays apart.
+//! It is offered only if there is no other incident, and is left out if it lasts over a minute.
+//!
+//! A session that repeats another's change of a znode begins a new incident. If that touches at
+//! most half of the znodes within `REACTION_TIME`, it is a reaction, and the first is still
+//! offered.
 
 use std::collections::BTreeSet;
 use std::collections::HashMap;
