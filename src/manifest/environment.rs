@@ -1,5 +1,13 @@
 //! Builds the environment variables of the server container, which the start script and
 //! `zkServer.sh` read. They pass on the heap size, the JVM flags and the TLS and SASL settings.
+//! The user's JVM flags come after the `-Xmx` of `ZK_SERVER_HEAP`, and so override it.
+//!
+//! The scripts also read variables that are never set here. Some replace a path: `ZK_DATA`,
+//! `ZK_BASE` and its fallback `ZK_DEFAULTS`, `ZK_SEAL`, `ZK_SECRETS`, `ZK_TERMINATION_LOG`,
+//! `ZK_RESOLV_CONF` and `ZK_CGROUP`. Others are seconds to wait for the disk's lock
+//! (`ZK_LOCK_WAIT`), a DNS response (`ZK_DNS_WAIT`) and a Service (`ZK_SERVICE_WAIT`), or seconds
+//! between reads of the active member list (`ZK_KEEP`, on the port `ZK_KEEP_PORT`), checks for
+//! changed Secrets (`ZK_RELOAD`) and retries of an untested or rejected key store (`ZK_RETEST`).
 
 use k8s_openapi::api::core::v1::EnvVar;
 use k8s_openapi::api::core::v1::EnvVarSource;

@@ -1,5 +1,6 @@
 //! The ConfigMap with the peer Service addresses, which pods read on startup. It replaces service
-//! links, which would put every Service of the namespace into the environment.
+//! links, which would put every Service of the namespace into the environment. With hundreds of
+//! ports, a probe then takes a second of CPU time, and with thousands, no container starts.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
