@@ -1,6 +1,9 @@
 //! `create`: creates an ensemble, or completes a partial one, until its servers report a quorum.
 //! It has the default timeout, and prints the manifests for `--dry-run=client`. The flags of the
 //! settings are in `flags::create`, and `workflow::create` does the work.
+//!
+//! With only a name, `--dry-run=client` prints the existing ensemble if it can read one. With flags
+//! that describe the ensemble, it does not contact the cluster.
 
 use std::path::PathBuf;
 use std::time::Duration;

@@ -1,6 +1,9 @@
 //! `logs`: prints the servers' logs, merged by time and filtered by level and pattern. It has the
 //! delay by which `--follow` holds a line back to keep that order. `server_stream` reads each log,
 //! and `merge` orders the lines.
+//!
+//! A crashed server that has not restarted needs no `--previous`. A stack trace stays with its
+//! message.
 
 mod merge;
 mod server_stream;

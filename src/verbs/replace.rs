@@ -1,6 +1,8 @@
 //! `replace`: restarts a server that lost its disk or node on an empty disk, so that it syncs from
 //! the others. It has the flags and the confirmation question, and first saves the tree of a stale
 //! leader. `plan::rolling::replace` plans the steps.
+//!
+//! The new disk follows the ensemble's settings, but is expanded if the old one was.
 
 use std::cell::Cell;
 use std::path::Path;

@@ -1,6 +1,9 @@
 //! `top`: shows the current load of an ensemble by server, client or top-level znode.
 //! It has the flags and the default interval. `meter` takes the samples, `interactive` handles the
 //! keys, and `tools::view::top` builds the table.
+//!
+//! `--sort-by` takes a column's header in any case, with or without `/S`. Numbers descend, and
+//! names and server ids ascend. Into a pipe, the command exits with 1 only if no server responds.
 
 mod interactive;
 mod meter;

@@ -1,6 +1,10 @@
 //! `update`: changes the desired state, applies the objects, and restarts the servers one at a
 //! time. It warns of unwise settings. The flags are in `args`, and `workflow::update` does the
 //! work.
+//!
+//! `--label` and `--annotation` reach retained claims and Secrets at the next update, and a backup
+//! schedule when that is next written. They are also in the claim templates, which `update` can
+//! change by recreating a StatefulSet, but `kubectl apply` cannot.
 
 mod args;
 mod deletion_protection;
