@@ -1,5 +1,9 @@
 //! The groups of RBAC permissions that several verbs share, such as those to probe servers, hold
 //! the change lease and restart pods, and the macro that joins them.
+//!
+//! Some verbs also use permissions that they do not declare: `delete pods` retries a failed pod at
+//! once, and `patch` on the identity Secret writes the seal's second copy. The Role of `create`
+//! lacks the latter, and that of `tls` has it.
 
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
