@@ -198,6 +198,9 @@ pub(crate) async fn write_secret(
 }
 
 /// Unless the Secret of `--tls-secret` is flawless, the client may need a root that only it has.
+///
+/// If that Secret lacks its root, as one from an ACME issuer does, a client's `ca.crt` gets the top
+/// intermediate CA. OpenSSL rejects that, and Java does once the intermediate CA changes.
 pub(crate) fn renewed_trust<'a>(
     stored: &'a StoredCertificates,
     client: &'a ClientSecret,
