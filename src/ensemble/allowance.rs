@@ -1,5 +1,7 @@
 //! The time that fixed timeouts gain when the heap can hold more data than the default heap: twice
 //! the difference between the two forecasts, because a forecast can be off by that factor.
+//! Each further GiB of memory adds 12 s to a wait for a snapshot, 25 s to one for a start, and 37 s
+//! to one for a full sync. The pods' grace period is fixed: a stopping server writes no snapshot.
 
 use std::time::Duration;
 

@@ -1,5 +1,7 @@
 //! The default `initLimit`, which suits the largest tree that the heap can hold. It is stored with
 //! the other recorded defaults.
+//! It is no longer than that, because followers wait all of it for a new leader that goes silent.
+//! Neither `connectToLearnerMasterLimit` nor `leader.maxTimeToWaitForEpoch` shortens that wait.
 
 use std::time::Duration;
 

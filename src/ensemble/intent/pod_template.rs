@@ -16,7 +16,8 @@ use serde_json::Value;
 /// id.
 pub(crate) const SERVER: &str = "zookeeper";
 
-/// The pod fields that may be set, including their subfields.
+/// The pod fields that may be set, including their subfields. The command, the probes,
+/// `hostNetwork` and the grace period must stay, for a server to start, join and stop safely.
 const ALLOWED_POD_FIELDS: [&str; 15] = [
     "metadata.annotations",
     "metadata.labels",

@@ -1,6 +1,5 @@
 //! The defaults of new ensembles that earlier releases did not have. An ensemble records them when
-//! it is created, so upgrading the plugin never changes its servers. `docs/settings.md` has the
-//! reason for each.
+//! it is created, so upgrading the plugin never changes its servers.
 //! They cover `syncLimit`, the commit processor, the CPU request and the provider of `--metrics`.
 
 use std::collections::BTreeMap;
@@ -18,7 +17,10 @@ const SYNC_LIMIT: &str = "syncLimit";
 const READ_THREADS: &str = "commitProcessor.numWorkerThreads";
 
 const SETTINGS: [(&str, &str); 3] = [
+    // Sessions with a timeout of 10 seconds survive the loss of the leader's node.
     (SYNC_LIMIT, "2"),
+    // One thread applies up to 100 committed writes and then answers reads. This saves thread
+    // switches, and does not change when a write reaches the disk.
     (READ_THREADS, "0"),
     ("commitProcessor.maxCommitBatchSize", "100"),
 ];
