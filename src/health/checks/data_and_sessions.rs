@@ -257,6 +257,7 @@ pub(super) const SILENT_SESSION: Rule = Rule {
     check: silent_session,
 };
 
+/// A silent client is detected only if its server has another, active client.
 fn silent_session(seen: &Observed) -> Vec<Case> {
     let case = |(id, report): (ServerId, &AdminReport)| {
         let (first, count) = (report.silent.first()?, report.silent.len());

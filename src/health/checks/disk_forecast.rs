@@ -1,6 +1,9 @@
 //! Predicts the space that snapshots and transaction logs take just before a purge (ZooKeeper:
 //! `SyncRequestProcessor.shouldSnapshot` and `PurgeTxnLog`). Holds the rule `disk-peak`, the sizes
 //! and periods that it assumes, and the smallest size of a new disk.
+//!
+//! The forecast ignores compression. It uses the mean write rate since the last election, so it is
+//! too high after a bulk load, and too low for uneven load.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;

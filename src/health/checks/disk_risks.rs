@@ -33,6 +33,7 @@ pub(super) const NODE_PRECONDITIONS: Preconditions = Preconditions {
     },
 };
 
+/// Does not ask whether other workloads leave room on the other nodes.
 fn disks_on_one_node(seen: &Observed) -> Vec<Case> {
     let case = |(node, crowd): (&str, Vec<ServerId>)| {
         let mut bound = seen.inspection.bound_disks.clone()?.ok()?;

@@ -1,4 +1,6 @@
 //! The rule `diverged-data`, for servers that have different trees after the same transaction.
+//!
+//! For a list of ensembles or a third-party one, only `-o wide` and `check` compare digests.
 
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;

@@ -1,5 +1,8 @@
 //! The rule `refused-pod`, for a server's next pod, which `restart` tries before it stops the
 //! present one.
+//!
+//! The result is unknown if a webhook or an admission policy rejects the dry run, because it may
+//! accept the same pod from the StatefulSet controller.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::helper_trials::PodTrial;

@@ -1,4 +1,7 @@
 //! The rule `rejected-clients`, for clients that the servers keep rejecting.
+//!
+//! Errors such as `NoAuth` are not reported, because servers log them only for writes, and only
+//! with `audit.enable=true`.
 
 use std::collections::BTreeSet;
 

@@ -192,6 +192,8 @@ pub(super) const MIXED_VERSIONS: Rule = Rule {
 };
 
 /// Reports mixed ZooKeeper versions, a sign of a running or interrupted update.
+///
+/// The older version may be unable to read the data of the newer one.
 fn mixed_versions(seen: &Observed) -> Vec<Case> {
     let mut versions: BTreeMap<Version, Vec<ServerId>> = BTreeMap::new();
     for (member, answer) in seen.serving() {

@@ -1,4 +1,7 @@
 //! The rule `leader-stalled`, for a leader that is serving but commits no writes.
+//!
+//! One malformed write can stall a leader. The probe opens a session, which the leader must commit,
+//! so it finds nothing with `localSessionsEnabled`.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;

@@ -51,6 +51,9 @@ pub(super) fn unknown_directories(seen: &Observed) -> Option<String> {
 
 /// Reports data that is on no persistent volume. Only informational if the ensemble was created as
 /// ephemeral.
+///
+/// The directories that a third-party server reports are compared with its mounts without following
+/// symbolic links.
 fn data_in_pods(seen: &Observed) -> Vec<Case> {
     let is_asked_for = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
     let has_none = |member: &Member| {

@@ -73,6 +73,8 @@ pub(super) const BLOCKED_CLIENTS: Rule = Rule {
 };
 
 /// The plugin's own probes use port-forwards, to which no policy applies.
+///
+/// Egress rules and the network plugin's own kinds of policy are not evaluated.
 fn blocked_clients(seen: &Observed) -> Vec<Case> {
     let (Fact::Known(ingress), Some(ensemble)) = (&seen.inspection.ingress, seen.ensemble()) else {
         return Vec::new();

@@ -3,6 +3,11 @@
 //! A server's gauges exist only while it serves, although its port still answers. So `quorum_size` shows that a server
 //! serves, and `leader_uptime` that it leads. Every series has its pod's UID, so a rolling restart starts new series
 //! instead of resetting counters.
+//!
+//! ZooKeeper has no metric for certificates, so their alert holds a date. The metrics add up all
+//! soft and hard quotas in a top-level znode, so `ZooKeeperQuotaFilling` is exact only with one
+//! quota in each. No alert reports an observer without a pod. `restart`, `scale` and `update` fire
+//! no alert, unless a voter is missing for five minutes, or the only server is down for one.
 
 use std::time::Duration;
 

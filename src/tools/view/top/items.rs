@@ -1,5 +1,10 @@
 //! Defines the columns of `top` and computes its rows: the load of servers (such as latency and
 //! fsync time), clients and top-level znodes, from two samples of each server.
+//!
+//! Rates include the kubelet's probes and the sessions' pings. A connection that closes between two
+//! samples is not counted for its client. A client keeps its address as its name if its pod may not
+//! be listed, or if it uses `hostNetwork` or a proxy. A path's reads are summed over all servers,
+//! and each write counts once.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
