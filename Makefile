@@ -71,7 +71,7 @@ chaos: ## change an ensemble at random under writers and injected faults [MINUTE
 	testbed/testbed up
 	cargo test --locked --test live chaos::rounds -- --nocapture
 
-docs: ## generate the permissions, JSON schemas, command pages, man pages and completion scripts
+docs: ## generate the JSON schemas, man pages and completion scripts
 	UPDATE=1 cargo test --quiet --locked --test cli page
 
 screens: ## take the README's screenshots on the test bed

@@ -38,7 +38,7 @@ pub(crate) enum ReadError {
     /// The cipher cannot tell a cut within a chunk from other damage.
     #[error("it is an encrypted file that is cut short or damaged")]
     Undecryptable,
-    /// The input exceeds a limit in `docs/limits.md`.
+    /// The input exceeds a limit on its size.
     #[error("{0}")]
     Limit(String),
     #[error("it is {0} that needs more memory to decompress than the limit of {1} MiB")]

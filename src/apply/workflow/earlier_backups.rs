@@ -114,7 +114,7 @@ fn refusal(
         Store::Claim(claim) => (
             file.to_owned(),
             format!(
-                "to restore it, download it from the PersistentVolumeClaim {claim} as docs/internals/backup.md describes, and run"
+                "to restore it, download it from the PersistentVolumeClaim {claim} as docs/backup.md describes, and run"
             ),
         ),
     };

@@ -20,8 +20,7 @@ use crate::sample::is_exhaustive;
 use crate::sample::sample;
 use crate::security::refusal;
 
-/// Optional permissions, as `docs/permissions.md` describes: to explain why a node is not ready, and to
-/// recreate a failed pod at once.
+/// Optional permissions: to explain why a node is not ready, and to recreate a failed pod at once.
 const FOR_MORE: [&str; 2] = ["get nodes", "delete pods"];
 
 /// Three more matter only to `check`: the dry runs of pods, and the identity and the policies,

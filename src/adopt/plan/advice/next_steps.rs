@@ -119,7 +119,7 @@ fn parent_chart_step(around: &Surroundings) -> Option<Text> {
     let (host, port) = client_address(&around.source);
     is_pruned(around).then(|| {
         text!(
-            "for charts that include ZooKeeper, docs/internals/adoption.md lists the values with \
+            "for charts that include ZooKeeper, docs/migrate.md lists the values with \
              which they use {host}:{port} instead"
         )
     })
