@@ -1,6 +1,9 @@
 //! Collects diagnostics beyond a normal observation, such as the znodes near the root and the
 //! AdminServer reports. The znode scan is bounded and records what it skipped.
 //! It has the scan's limits of depth, count and time, and the intervals that sample latency.
+//!
+//! A server builds each list of children in its heap, as it does for any client, so listing one of
+//! tens of megabytes can fill the heap. The scan cannot see the clients' own `jute.maxbuffer`.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -56,6 +56,8 @@ pub(super) fn pending_pod(seen: &Observed) -> Option<NextStep> {
 }
 
 /// A pod keeps a container that admission has added, even after the injection is corrected.
+/// The plugin does not know the labels or annotations that turn an injection off, so it asks an
+/// administrator.
 pub(super) fn injected_container(seen: &Observed) -> Option<NextStep> {
     let mut stuck = seen.members.values().filter(|it| it.is_stuck(seen));
     stuck.find_map(|member| {

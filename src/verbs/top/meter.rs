@@ -1,5 +1,8 @@
 //! Samples all servers at an interval for `top`, and names the pods behind the clients' addresses.
 //! It has the timeout of a sample, the limits on pod lookups, and how long their names are cached.
+//!
+//! Without an AdminServer, a sample uses four-letter words, so some columns and the clients of a
+//! second client port are missing.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

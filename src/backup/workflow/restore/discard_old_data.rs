@@ -1,6 +1,9 @@
 //! `restore --discard`: deletes the pre-restore data from the first disk. Must not touch data that
 //! a server uses.
 //! It asks for confirmation, and refuses while the old data may be the last good copy.
+//!
+//! If the repair of differing trees needs the space meanwhile, the user must copy `/data/before`
+//! from server 1 and delete it with `kubectl exec`.
 
 use crate::archive::data_doubts::DataDoubts;
 use crate::backup::workflow::restore::step_report::StepReport;

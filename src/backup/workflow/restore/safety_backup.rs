@@ -1,5 +1,7 @@
 //! Takes the safety backup of an ensemble before its data or its servers are replaced, as in an
 //! in-place restore or an adoption.
+//!
+//! The file's name has a suffix such as `-before-restore`, so `--keep` never deletes it.
 
 use std::path::Path;
 use std::time::Duration;
