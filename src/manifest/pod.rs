@@ -99,6 +99,7 @@ fn base_template(ensemble: &Ensemble, role: &ServerParams<'_>) -> PodTemplateSpe
             node_selector: non_empty(placement.node_selector.clone()),
             priority_class_name: placement.priority_class.clone(),
             security_context: Some(pod_security(placement.run_as_user)),
+            // This need not grow with the heap, because a server writes no snapshot when it stops.
             termination_grace_period_seconds: Some(60),
             tolerations: scheduling::tolerations(placement),
             topology_spread_constraints: scheduling::spread(ensemble),
@@ -193,7 +194,8 @@ fn resources(ensemble: &Ensemble) -> ResourceRequirements {
 }
 
 /// Probes the plaintext port, which the kubelet cannot reach in the TLS mode `only`. A server would
-/// count each probe of its TLS port as a failed handshake.
+/// count each probe of its TLS port as a failed handshake. A service mesh's sidecar may answer a
+/// TCP probe in place of the server, whereas the readiness probe bypasses it.
 fn open_port_probe(tls: ClientTls) -> Probe {
     if tls == ClientTls::Only {
         let script = format!("exec 3<>/dev/tcp/127.0.0.1/{CLIENT_PORT}");

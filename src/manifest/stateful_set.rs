@@ -45,7 +45,9 @@ pub(crate) fn build(ensemble: &Ensemble, role: &ServerParams<'_>) -> StatefulSet
 
 /// Builds the claim template. Claim templates are immutable, so the version label is omitted.
 /// Kubernetes' defaults are spelt out because the templates are one atomic field, which would
-/// otherwise conflict with a copy written by `kubectl apply`.
+/// otherwise conflict with a copy written by `kubectl apply`. A second
+/// `kubectl apply --server-side` of printed manifests still conflicts, because the API server adds
+/// a status to the template.
 fn claim(ensemble: &Ensemble, id: ServerId) -> Option<PersistentVolumeClaim> {
     let Storage::Claim { size, class } = &ensemble.storage else {
         return None;

@@ -8,7 +8,7 @@ use serde_saphyr::UserMessageFormatter;
 /// Parses the documents that are not empty. As in kubectl, a number with a leading zero is octal.
 ///
 /// # Errors
-/// The text is not valid YAML.
+/// The text is not valid YAML, or exceeds the parser's limits of 250,000 nodes and 64 levels.
 pub(crate) fn documents(text: &str) -> Result<Vec<Value>, String> {
     documents_as(text)
 }

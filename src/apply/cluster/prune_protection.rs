@@ -1,7 +1,8 @@
 //! Annotates an ensemble's objects so that Argo CD leaves them alone.
 //!
 //! Argo CD 2 takes every object whose `app.kubernetes.io/instance` label names an Application for
-//! part of it, and prunes those that are not in Git.
+//! part of it, and prunes those that are not in Git. Unless its tracking method is `annotation`, it
+//! also overwrites that label on what it syncs, which is one reason not to sync printed manifests.
 
 use futures::future::try_join_all;
 use k8s_openapi::api::apps::v1::StatefulSet;

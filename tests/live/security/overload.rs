@@ -1,5 +1,17 @@
 //! Paused readers fill the memory of a server that has TLS. These tests show why the plugin lets
 //! that server be OOM-killed, and does not limit Netty's memory.
+//!
+//! 60 readers each leave 21 MB unread for about 20 seconds, while watches fire for them and for 16
+//! other sessions. Half of the sessions use the Java client 3.9.5, and half kazoo 2.8. These were
+//! the results with ZooKeeper 3.9.7 and 1Gi of memory; the tests repeat the first and the last:
+//!
+//! - With 150 MB of data, the server is OOM-killed and restarts. All 76 clients notice the
+//!   disconnection and keep their sessions.
+//! - With almost no data, it reaches Java's limit on direct memory, which equals the heap, and
+//!   stalls. 37 clients lose their sessions, including 12 of the 16 others.
+//! - With `-Dio.netty.maxDirectMemory` at 128Mi, it keeps running and drops what it cannot buffer.
+//!   The Java readers reconnect, but 23 to 30 of the 30 kazoo readers stop for good. Other sessions
+//!   can miss watch events and stay connected.
 
 use serde_json::Value;
 
