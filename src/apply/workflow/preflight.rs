@@ -41,7 +41,6 @@ use crate::security::sasl_clients;
 use crate::text::Text;
 use crate::text::text;
 use crate::text::wording::Notation;
-use crate::ui::PromptError;
 use crate::workflow::create;
 use crate::workflow::credentials::required_secrets;
 use crate::workflow::scale;
@@ -406,12 +405,8 @@ pub(super) fn confirm(context: &Context<'_>, survey: &Survey, risks: &[Risk]) ->
         "Change ensemble {} in namespace {}, context {}, as listed above? {effect}.",
         current.name, cluster.namespace, cluster.context
     );
-    if deletes || shrinks {
+    if deletes || shrinks || survey.schedule.is_removal() {
         context.confirm(&question, "changed")?;
-    } else if survey.schedule.is_removal()
-        && matches!(ui.confirm(&question), Ok(false) | Err(PromptError::Read(_)))
-    {
-        return Err(Error::declined("changed"));
     }
     Ok(())
 }

@@ -12,7 +12,6 @@ use crate::backup::JobImage;
 use crate::backup::ScheduleFlags;
 use crate::backup::parse_schedule;
 use crate::backup::require_dependencies;
-use crate::backup::retention_flags;
 use crate::backup::schedule_documents;
 use crate::backup::schedule_objects;
 use crate::cluster::Env;
@@ -54,6 +53,9 @@ const IMAGE_VARIABLE: &str = "KUBECTL_ZK_IMAGE";
 const INHERITED: &str = "kubectl-zk/inherited-settings";
 
 const STOPS_ENCRYPTING: &str = "stops encrypting the backups";
+
+const KEEPS_FEWER: &str =
+    "has no backup.keep or keepDays, so that the next job would delete older backups";
 
 #[derive(Default)]
 pub(crate) struct ScheduleChanges {
@@ -118,7 +120,9 @@ pub(crate) async fn changes(
             details.push(STOPS_ENCRYPTING.to_owned());
             found.weakening = Some(STOPS_ENCRYPTING);
         }
-        warn_of_risks(context, job, &flags);
+        if existing_flags(job).is_some_and(|it| omits_retention(&it, &flags)) {
+            found.weakening.get_or_insert(KEEPS_FEWER);
+        }
         let recorded = job
             .metadata
             .annotations
@@ -205,7 +209,7 @@ pub(crate) async fn apply(
         for object in objects.iter().filter(|it| it.is_ours) {
             delete_schedule_object(cluster, object).await?;
         }
-        context.ui.warning(&format!(
+        context.ui.status(&format!(
             "the backup schedule of ensemble {} is deleted, because its file has no spec.backup",
             ensemble.name
         ));
@@ -360,31 +364,10 @@ fn only_inherits(job: Option<&CronJob>, declared: &ScheduleFlags) -> bool {
     })
 }
 
-fn warn_of_risks(context: &Context<'_>, job: &CronJob, declared: &ScheduleFlags) {
-    let Some(earlier) = existing_flags(job) else {
-        return;
-    };
-    let retention = retention_flags(earlier.keep, earlier.keep_days);
-    if declared.keep.or(declared.keep_days).is_none() && retention != retention_flags(None, None) {
-        context.ui.warning(&format!(
-            "the schedule had {}; without spec.backup.keep or keepDays, the next job deletes the \
-             backups that the default does not keep",
-            retention.join(" ")
-        ));
-    }
-    let env = Env::from_process();
-    let is_current =
-        [env.any(&[IMAGE_VARIABLE]), RELEASE_IMAGE].contains(&declared.image.as_deref());
-    if earlier.encrypt_to.is_empty()
-        && !declared.encrypt_to.is_empty()
-        && earlier.image == declared.image
-        && !is_current
-    {
-        context.ui.warning(
-            "spec.backup.image is unchanged and may be too old to encrypt: every backup fails \
-             unless it has this version of kubectl-zk",
-        );
-    }
+/// Whether a file without a retention would keep fewer backups than the schedule does.
+fn omits_retention(existing: &ScheduleFlags, declared: &ScheduleFlags) -> bool {
+    declared.keep.or(declared.keep_days).is_none()
+        && (declared.keep_count() < existing.keep_count() || existing.keep_days.is_some())
 }
 
 fn flag_difference(job: &CronJob, declared: &ScheduleFlags) -> Option<String> {

@@ -58,7 +58,8 @@ async fn backups_do_not_end_unnoticed() {
         .await
         .failed();
     assert_eq!(world.api.applied_changes(), "");
-    apply(&world, "replicas: 3", "").await.succeeded();
+    assert_refused(&world, "replicas: 3", "", "--yes").await;
+    apply(&world, "replicas: 3", "--yes").await.succeeded();
     assert_eq!(findings(&world, "status zk").await, ["removed-backups"]);
     apply(&world, BACKUP, "").await.succeeded();
     assert!(
@@ -66,6 +67,20 @@ async fn backups_do_not_end_unnoticed() {
             .await
             .contains(&"removed-backups".to_owned())
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_omitted_retention_deletes_no_backups_without_consent() {
+    let omitted = &BACKUP.replace(", keep: 30", "");
+    for retention in ["keep: 30", "keepDays: 2"] {
+        let world = with_claim(&BACKUP.replace("keep: 30", retention)).await;
+        assert_refused(&world, omitted, "--yes", "--weaken-security=backup").await;
+        apply(&world, omitted, "--weaken-security=backup")
+            .await
+            .succeeded();
+    }
+    let world = with_claim(&BACKUP.replace("30", "3")).await;
+    apply(&world, omitted, "").await.succeeded();
 }
 
 #[tokio::test(start_paused = true)]
