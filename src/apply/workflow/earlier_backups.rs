@@ -27,7 +27,7 @@ use crate::workflow::temporary_pod::TemporaryPod;
 
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Continues with a warning if the destination cannot be read, which must not block an installation.
+/// A destination that cannot be read may have backups too.
 pub(super) async fn check(
     context: &Context<'_>,
     flags: &ApplyFlags,
@@ -54,16 +54,11 @@ pub(super) async fn check(
         Ok(Some(file)) => Err(refusal(context, ensemble, &backup, &file)),
         Err(error) if matches!(error.kind, Kind::Interrupted | Kind::Terminated) => Err(error),
         Err(error) => {
-            let reason = match &error.lacks {
-                Some(denied) => text!("access was denied ({})", denied.right),
-                None => text!("{}", error),
-            };
-            context.ui.warning(&text!(
-                "the check of {place} for earlier backups is skipped, and ensemble {name} starts \
-                 empty: {}",
-                reason
-            ));
-            Ok(())
+            let message = text!(
+                "cannot tell whether {place} has backups of ensemble {name}: {}",
+                error.message
+            );
+            Err(Error { message, ..error }.hint(start_afresh(context)))
         }
     }
 }
@@ -125,14 +120,18 @@ fn refusal(
         .flag("--s3-endpoint", backup.endpoint.url.as_ref())
         .flag("--decrypt-with", is_encrypted.then_some("KEY_FILE"))
         .purpose(purpose);
-    let afresh = match context.ui.wording().notation {
-        Notation::Chart => "set the chart value `bootstrap: always` for one release",
-        Notation::Flags | Notation::File => "add --bootstrap=always",
-    };
     let text =
         format!("cannot create ensemble {name}: it has no data, but {place} has its backup {file}");
     Error::new(Kind::Refused, text)
         .hint(restore)
         .hint("then apply the file again, which restores its settings and the schedule")
-        .hint(format!("to start afresh with an empty ensemble, {afresh}"))
+        .hint(start_afresh(context))
+}
+
+fn start_afresh(context: &Context<'_>) -> String {
+    let way = match context.ui.wording().notation {
+        Notation::Chart => "set the chart value `bootstrap: always` for one release",
+        Notation::Flags | Notation::File => "add --bootstrap=always",
+    };
+    format!("to start afresh with an empty ensemble, {way}")
 }

@@ -503,8 +503,7 @@ async fn backups_of_a_lost_ensemble_forbid_an_empty_one() {
 
     let world = with_search(PodOutcome::Ended(1, "error: access denied"));
     let outcome = apply(&world, backup, "").await;
-    assert_says(
-        outcome.succeeded(),
-        "the check of s3://b/zk/ for earlier backups is skipped",
-    );
+    assert_says(outcome.failed(), "access denied");
+    assert_says(&outcome, "--bootstrap=always");
+    assert_eq!(world.api.names(), empty(3).api.names());
 }
