@@ -11,10 +11,8 @@ use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::plan::incident::released_volumes::Remains;
 use crate::text::text;
-use crate::ui::PromptError;
 
-/// Without a terminal, Released volumes cause only a warning, because `delete --delete-data` leaves
-/// them too if their class retains volumes.
+/// Asks before it creates an empty ensemble, also if `delete --delete-data` has left the volumes.
 pub(super) async fn check(
     context: &Context<'_>,
     ensemble: &Ensemble,
@@ -49,10 +47,9 @@ pub(super) async fn check(
         if dry_run != DryRun::None {
             return Ok(());
         }
-        match context.ui.confirm("Create an empty ensemble?") {
-            Ok(true) | Err(PromptError::NotATerminal) => return Ok(()),
-            Ok(false) => Error::declined("created"),
-            Err(error) => error.into(),
+        match context.confirm("Create an empty ensemble?", "created") {
+            Ok(()) => return Ok(()),
+            Err(error) => error,
         }
     };
     Err(step.hints().into_iter().fold(error, Error::hint))

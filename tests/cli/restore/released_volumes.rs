@@ -77,8 +77,10 @@ async fn create_and_apply_name_the_volumes() {
     let said = world.zk(&apply).await;
     assert!(said.failed().stderr.contains("patch pv v1"), "{said}");
     world.zk_answering("n", "create zk").await.failed();
-    assert_eq!(world.api.applied_changes(), "");
     let said = world.zk("create zk").await;
+    assert!(said.failed().stderr.contains("--yes"), "{said}");
+    assert_eq!(world.api.applied_changes(), "");
+    let said = world.zk("create zk --yes").await;
     assert!(said.succeeded().stderr.contains("v1"), "{said}");
 }
 
