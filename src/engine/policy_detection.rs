@@ -2,7 +2,6 @@
 //! It has the default for a new ensemble, and the warnings about other policies and about Cilium.
 
 use crate::cluster::change::admission_dry_run::admit_policy;
-use crate::cluster::fault::Fault;
 use crate::cluster::observe::minimal_pod_observation;
 use crate::cluster::observe::preflight::network_policies::CILIUM_API;
 use crate::cluster::observe::preflight::network_policies::current_policies;
@@ -88,8 +87,8 @@ pub(crate) async fn with_updated_policy_mode(
     Ok(with_mode(desired, &ingress, alone))
 }
 
-/// Gives a new ensemble a policy, or warns that it gets none. Without the list of the namespace's
-/// policies, either mode could open or close other ports.
+/// Gives a new ensemble a policy, or refuses it. Without the list of the namespace's policies, either
+/// mode could open or close other ports.
 async fn with_default_policy(
     context: &Context<'_>,
     mut ensemble: Ensemble,
@@ -104,46 +103,23 @@ async fn with_default_policy(
         // The caller takes the existing ensemble's policy.
         Ok(_) => return Ok(ensemble),
     }
-    let reason = match current_policies(cluster, &ensemble).await {
-        Err(fault) if fault.is_forbidden() => describe(&fault),
-        Err(fault) => return Err(fault.into()),
-        Ok((_, ingress)) => {
-            if let Some(obstacle) = obstacle(&ensemble, &ingress) {
-                obstacle
-            } else {
-                let desired = with_mode(ensemble.clone(), &ingress, alone);
-                match admit_policy(cluster, manifest::build(&desired).network_policy).await {
-                    Ok(()) => {
-                        warn(context, &desired, &ingress).await;
-                        return Ok(desired);
-                    }
-                    // The caller reports a missing or terminating namespace.
-                    Err(fault) if fault.is_not_found() || fault.is_namespace_terminating() => {
-                        return Ok(desired);
-                    }
-                    Err(fault @ (Fault::Forbidden(_) | Fault::Invalid(_))) => describe(&fault),
-                    Err(fault) => return Err(fault.into()),
-                }
-            }
+    let work = async {
+        let ingress = require_ingress(context, &ensemble).await?;
+        let desired = with_mode(ensemble.clone(), &ingress, alone);
+        match admit_policy(cluster, manifest::build(&desired).network_policy).await {
+            Ok(()) => warn(context, &desired, &ingress).await,
+            // The caller reports a missing or terminating namespace.
+            Err(fault) if fault.is_not_found() || fault.is_namespace_terminating() => {}
+            Err(fault) => return Err(fault.into()),
         }
+        Ok(desired)
     };
-    context.ui.warning(&format!(
-        "no NetworkPolicy is added, so every pod can connect; {reason}"
-    ));
-    let update = ALLOW_FROM
-        .set_list([&cluster.namespace])
-        .advice(&ensemble.name, false);
-    context.ui.hint(&text!("to add it later: {}", update));
-    Ok(ensemble)
-}
-
-fn describe(fault: &Fault) -> String {
-    match fault {
-        Fault::Forbidden(denied) if denied.right.is_named() => {
-            format!("this right is missing: {}", denied.right)
-        }
-        _ => fault.to_string(),
-    }
+    work.await.map_err(|error: Error| {
+        error.hint(text!(
+            "to go without a NetworkPolicy, so that every pod can connect, use {}",
+            NETWORK_POLICY.set(false)
+        ))
+    })
 }
 
 async fn require_ingress(context: &Context<'_>, ensemble: &Ensemble) -> Result<Ingress, Error> {

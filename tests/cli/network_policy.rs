@@ -1,9 +1,11 @@
 //! The NetworkPolicy that `create`, `update` and `clone` choose. `tests/live/breaking` enforces it.
 
+use kubectl_zk::testing::Exit;
 use serde_json::Value;
 use serde_json::json;
 
 use crate::clone::original;
+use crate::closed_by_default::assert_says;
 use crate::fake::World;
 use crate::fake::members::Members;
 use crate::security::created_unprotected;
@@ -99,18 +101,27 @@ async fn another_policy_that_opens_the_quorum_ports_is_named() {
     );
 }
 
+/// `create` and its preflight check give this reason, and the suggested flag creates no policy.
+async fn assert_needs_opt_out(world: &World, reason: &str) {
+    let refused = world.zk("create zk").await;
+    assert_says(refused.failed(), reason);
+    assert_says(&refused, "--network-policy=false");
+    assert_eq!(world.api.applied_changes(), "");
+    let checked = world.zk("check zk --pre --exit-code").await;
+    assert_eq!(checked.exit, Exit::Unhealthy, "{checked}");
+    assert_says(&checked, "--network-policy=false");
+    let opted_out = world.zk("create zk --network-policy=false").await;
+    opted_out.succeeded();
+    assert!(rules(world, "zk").is_empty());
+}
+
 #[tokio::test(start_paused = true)]
-async fn without_a_permission_only_a_requested_policy_is_an_error() {
+async fn a_missing_permission_does_not_leave_an_ensemble_open() {
     for verb in ["list", "get", "patch", "create"] {
         let permission = format!("{verb} networkpolicies.networking.k8s.io");
         let [default, requested] = [World::default(), World::default()];
         default.api.deny(&permission);
-        let created = default.zk("create zk").await;
-        assert!(
-            created.succeeded().stderr.contains(&permission),
-            "{created}"
-        );
-        assert!(rules(&default, "zk").is_empty());
+        assert_needs_opt_out(&default, &permission).await;
         requested.api.deny(&permission);
         requested.zk("create zk --allow-from kafka").await.failed();
     }
@@ -120,14 +131,7 @@ async fn without_a_permission_only_a_requested_policy_is_an_error() {
 async fn an_unrelated_policy_of_the_same_name_is_left_alone() {
     let world = World::default();
     add_policy(&world, "zk", &json!({"podSelector": {}}));
-    assert!(
-        world
-            .zk("create zk")
-            .await
-            .succeeded()
-            .stderr
-            .contains("does not belong to the ensemble")
-    );
+    assert_needs_opt_out(&world, "does not belong to the ensemble").await;
     world.zk("update zk --network-policy=auto").await.failed();
     assert!(rules(&world, "zk").is_empty());
 }
@@ -261,15 +265,7 @@ async fn no_mode_suits_a_policy_for_one_server() {
         "one",
         &json!({"podSelector": {"matchLabels": {"server": "2"}}}),
     );
-    assert!(
-        world
-            .zk("create zk")
-            .await
-            .succeeded()
-            .stderr
-            .contains("only some of the servers")
-    );
-    assert!(rules(&world, "zk").is_empty());
+    assert_needs_opt_out(&world, "only some of the servers").await;
 }
 
 #[tokio::test(start_paused = true)]

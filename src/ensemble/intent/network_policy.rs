@@ -80,7 +80,7 @@ pub(crate) enum PolicyDetection {
     /// The desired state is final.
     #[default]
     None,
-    /// No policy was requested. A new ensemble gets one if that is possible.
+    /// No policy was requested. A new ensemble must get one, and an existing one keeps what it has.
     Optional,
     /// A policy was requested, so a failure to detect its mode is an error.
     Required,

@@ -22,9 +22,12 @@ use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::engine::cluster_defaults::with_existing_defaults;
+use crate::engine::policy_detection::with_policy_mode;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::variable_defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::helper_trials::PodTrial;
 use crate::ensemble::security::ELECTION_PORT;
@@ -77,7 +80,17 @@ pub(crate) async fn run_checks(
     let name = name.map_err(|why| Error::new(Kind::Usage, format!("{why}")))?;
     let (name_only, omitted) = (desired.is_empty(), desired.omitted());
     let flags = desired.clone();
-    let desired = with_cluster_defaults(context, desired.intent(name, false)?, omitted).await?;
+    let desired = desired.intent(name, false)?;
+    let policy = Box::pin(with_policy_mode(context, desired.clone(), omitted.policy)).await;
+    let (desired, refusal) = match policy {
+        Ok(desired) => (desired, None),
+        Err(error) => (desired, Some(critical_result("network", error))),
+    };
+    let others = OmittedFlags {
+        policy: PolicyDetection::None,
+        ..omitted
+    };
+    let desired = with_cluster_defaults(context, desired, others).await?;
     let remembered = RefCell::new(Intent::Absent);
     let meant = |existing: &Intent| {
         remembered.replace(existing.clone());
@@ -117,7 +130,7 @@ pub(crate) async fn run_checks(
         ));
     }
     checks.extend(Box::pin(before.helper_pods()).await);
-    checks.extend([class, nodes, network]);
+    checks.extend([class, nodes, refusal.unwrap_or(network)]);
     checks.extend(before.settings());
     let namespace = &context.cluster.namespace;
     Ok(PreflightView::new(

@@ -236,11 +236,7 @@ async fn no_fault_anywhere_is_a_false_success() {
     for k in sample(11, 1..=55) {
         let how = &faults[k % faults.len()];
         let (world, outcome) = created(Trigger::At(k), how.clone()).await;
-        let omissions = [
-            "Warning: no NetworkPolicy is added",
-            "Warning: no CPU request is added",
-        ];
-        if omissions.iter().any(|it| outcome.stderr.contains(it)) {
+        if outcome.stderr.contains("Warning: no CPU request is added") {
             assert!(
                 matches!(how, ApiFault::Forbidden),
                 "{how:?} at {k}: {outcome}"

@@ -183,14 +183,7 @@ async fn of_adopt() {
 
 fn is_told(verb: &VerbSpec, need: &Need, with: &Outcome, outcome: &Outcome) -> bool {
     let said = format!("{}{}", outcome.stdout, outcome.stderr);
-    // Only a policy that was requested is required.
-    let is_default_policy =
-        said.contains("no NetworkPolicy is added") && need.resource.starts_with("networkpolicies");
-    match if is_default_policy {
-        IfDenied::Less
-    } else {
-        need.without
-    } {
+    match need.without {
         IfDenied::Less => {
             let rule = in_few_words(need);
             let mut lines = said.lines().filter(|line| line.contains("missing: "));
