@@ -5,9 +5,12 @@ use serde_json::json;
 
 use crate::apply::applied;
 use crate::apply::apply;
+use crate::backup::disk_archives::files;
+use crate::backup::disk_archives::packed;
 use crate::closed_by_default::assert_says;
 use crate::closed_by_default::object;
 use crate::fake::World;
+use crate::fake::members::Members;
 use crate::security::created;
 use crate::security::created_unprotected;
 use crate::security::refusal;
@@ -53,6 +56,17 @@ async fn only_the_own_namespace_is_admitted_unless_others_are_named() {
         assert_eq!(admitted(&world, 2181), [peer]);
         assert_eq!(admitted(&world, 7000), [Value::Null]);
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn data_without_settings_gets_the_default_clients() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, packed(&files("version-2", 1, 1).await)).unwrap();
+    let world = World::default();
+    world.servers.set_members(Members::new(1, 0, 1));
+    let line = format!("create zk --replicas 1 --from {}", file.path().display());
+    world.zk(&line).await.succeeded();
+    assert_eq!(admitted(&world, 2181), [own_namespace()]);
 }
 
 #[tokio::test(start_paused = true)]

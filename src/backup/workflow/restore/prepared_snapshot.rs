@@ -24,7 +24,6 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::forecast::Forecast;
 use crate::ensemble::intent::network_policy::PolicyDetection;
-use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::Routing;
 use crate::ensemble::intent::variable_defaults;
@@ -137,11 +136,7 @@ impl PreparedSnapshot {
                 "the settings of the former ensemble are not in the backup: those of `create` are \
                  taken",
             );
-            // Its clients may have been anywhere.
-            return Ok(Ensemble {
-                network_policy_mode: Some(PolicyMode::Open),
-                ..Ensemble::recommended(name.clone())
-            });
+            return Ok(Ensemble::recommended(name.clone()));
         };
         let mut known = store::settings(known).map_err(|why| {
             let error = Error::new(Kind::Usage, "cannot read the settings in the backup");
