@@ -115,7 +115,7 @@ pub(crate) struct ConnectionStringArgs {
     /// The znode that clients use as their root
     #[arg(long, value_name = "PATH", value_parser = value_parsers::subtree)]
     chroot: Option<Chroot>,
-    /// Create the missing znodes of the chroot, with an ACL that lets everyone change them
+    /// Create the missing znodes of the chroot: open to everyone at the top, else with the parent's ACL
     #[arg(long, requires = "chroot")]
     create_chroot: bool,
     /// Only show what --create-chroot or --secret-namespace would write

@@ -19,6 +19,17 @@ pub(crate) fn allows_anyone(acl: &[Acl], perms: i32) -> bool {
     })
 }
 
+pub(crate) const HIDES_A_HASH: &str = "has a password hash that is hidden from this session";
+
+/// Says why a new znode cannot get this ACL of its parent.
+pub(crate) fn obstacle_to_inheritance(acl: &[Acl]) -> Option<&'static str> {
+    if acl.iter().any(|it| acl_text::masked_user(it).is_some()) {
+        return Some(HIDES_A_HASH);
+    }
+    let is_read_only = acl.iter().all(|it| it.perms & Acl::WRITE == 0);
+    is_read_only.then_some("lets nobody write")
+}
+
 /// Returns the names of a znode's problems. `parent` is the parent's ACL, and `missing_schemes` are those that the servers are known to lack.
 pub(crate) fn problems(
     path: &ZnodePath,

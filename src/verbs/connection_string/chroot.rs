@@ -19,6 +19,7 @@ use crate::verbs::connection_string::Resolved;
 use crate::verbs::connection_string::in_cluster;
 use crate::verbs::connection_string::security::Security;
 use crate::zookeeper::acl_audit::allows_anyone;
+use crate::zookeeper::acl_audit::obstacle_to_inheritance;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
@@ -28,6 +29,8 @@ use crate::zookeeper::message::stat_and_acl::Acl;
 enum ChrootError {
     #[error("the ACL of {parent} does not let {creator} create znodes (NoAuth)")]
     Denied { parent: String, creator: String },
+    #[error("it would get the ACL of {0}, which hides a password hash or lets nobody write")]
+    NotInheritable(String),
     #[error("{0}")]
     Other(String),
 }
@@ -60,6 +63,12 @@ pub(crate) async fn create(
             ChrootError::Denied { .. } => Text::from(
                 "create it with a client that the ACL allows, or choose another --chroot",
             ),
+            ChrootError::NotInheritable(_) => command!(
+                "kubectl zk znode create {} {} -p --acl ACL",
+                args.name,
+                path
+            )
+            .into(),
             ChrootError::Other(_) => command!("kubectl zk status {}", args.name).into(),
         };
         Error::new(
@@ -87,18 +96,34 @@ pub(crate) async fn create(
     let creator = security
         .user()
         .map_or("everyone".to_owned(), |(it, _)| format!("user {}", it.user));
-    let made = if args.dry_run == DryRun::None {
-        create_missing(&mut session, chroot, &creator).await
-    } else {
-        count_missing(context, &mut session, chroot).await
+    let work = async {
+        let (parent, missing) = find_missing(&mut session, chroot).await?;
+        if missing.is_empty() {
+            return Ok((0, false));
+        }
+        let acl = inherited_acl(&mut session, parent, &creator).await?;
+        if args.dry_run == DryRun::None {
+            create_all(&mut session, &missing, &acl, &creator).await?;
+        } else if !may_anyone_create(&mut session, parent).await {
+            context.ui.warning(&format!(
+                "the ACL of {parent} may not let this session create znodes"
+            ));
+        }
+        Ok((missing.len(), allows_anyone(&acl, Acl::WRITE)))
     };
+    let made = work.await;
     // A failure to close the session does not affect the result.
     let _ = session.close().await;
-    let (made, suffix) = (made.map_err(failed)?, args.dry_run.suffix());
+    let ((made, is_open), suffix) = (made.map_err(failed)?, args.dry_run.suffix());
+    let access = if is_open {
+        ", which everyone may change"
+    } else {
+        " with the ACL of its parent"
+    };
     context.ui.status(&match (made, args.dry_run) {
         (0, _) => text!("the znode {path} exists already{suffix}"),
-        (_, DryRun::None) => text!("created the znode {path}, which everyone may change"),
-        _ => text!("would create the znode {path}, which everyone may change{suffix}"),
+        (_, DryRun::None) => text!("created the znode {path}{access}"),
+        _ => text!("would create the znode {path}{access}{suffix}"),
     });
     Ok(made == 0 || args.dry_run == DryRun::None)
 }
@@ -137,57 +162,65 @@ async fn connect(
     Ok(session)
 }
 
-/// Creates the missing znodes and reads the last one back. Returns the number created.
-async fn create_missing(
+/// Returns the deepest znode of the chroot that exists, and those below it.
+async fn find_missing<'a>(
     session: &mut ServerSession,
-    chroot: &Chroot,
-    creator: &str,
-) -> Result<usize, ChrootError> {
-    let mut made = 0;
+    chroot: &'a Chroot,
+) -> Result<(&'a str, Vec<&'a str>), ChrootError> {
+    let (mut parent, mut missing) = ("/", Vec::new());
     session.sync("/").await?;
     for node in chroot.nodes() {
-        // On a create, the server checks the parent's ACL before it checks whether the znode
-        // exists.
-        if !exists(session, node).await? {
-            made += usize::from(create_znode(session, node, creator).await?);
+        if missing.is_empty() && exists(session, node).await? {
+            parent = node;
+        } else {
+            missing.push(node);
         }
     }
+    Ok((parent, missing))
+}
+
+/// As with `znode create`, a top-level znode is open, and any other gets the ACL of its parent.
+async fn inherited_acl(
+    session: &mut ServerSession,
+    parent: &str,
+    creator: &str,
+) -> Result<Vec<Acl>, ChrootError> {
+    if parent == "/" {
+        return Ok(vec![Acl::world(Acl::ALL)]);
+    }
+    match session.get_acl(parent).await {
+        Ok((acl, _)) if obstacle_to_inheritance(&acl).is_none() => Ok(acl),
+        Ok(_) => Err(ChrootError::NotInheritable(parent.to_owned())),
+        Err(SessionError::Server(Code::NoAuth)) => Err(ChrootError::Denied {
+            parent: parent.to_owned(),
+            creator: creator.to_owned(),
+        }),
+        Err(error) => Err(error.into()),
+    }
+}
+
+async fn may_anyone_create(session: &mut ServerSession, parent: &str) -> bool {
+    let acl = session.get_acl(parent).await;
+    acl.is_ok_and(|(acl, _)| allows_anyone(&acl, Acl::CREATE))
+}
+
+/// Creates the znodes, and reads the last one back.
+async fn create_all(
+    session: &mut ServerSession,
+    nodes: &[&str],
+    acl: &[Acl],
+    creator: &str,
+) -> Result<(), ChrootError> {
+    for node in nodes {
+        create_znode(session, node, acl, creator).await?;
+    }
     session.sync("/").await?;
-    let path = chroot.path().unwrap_or("/");
-    if exists(session, path).await? {
-        return Ok(made);
+    if exists(session, nodes.last().unwrap_or(&"/")).await? {
+        return Ok(());
     }
     Err(ChrootError::Other(
         "it was created, but is gone again".to_owned(),
     ))
-}
-
-/// Counts the missing znodes, and warns if an ACL may keep this session from creating them.
-async fn count_missing(
-    context: &Context<'_>,
-    session: &mut ServerSession,
-    chroot: &Chroot,
-) -> Result<usize, ChrootError> {
-    let (mut parent, mut missing) = ("/", 0);
-    session.sync("/").await?;
-    for node in chroot.nodes() {
-        if exists(session, node).await? {
-            parent = node;
-        } else {
-            missing += 1;
-        }
-    }
-    if 0 < missing
-        && !session
-            .get_acl(parent)
-            .await
-            .is_ok_and(|(acl, _)| allows_anyone(&acl, Acl::CREATE))
-    {
-        context.ui.warning(&format!(
-            "the ACL of {parent} may not let this session create znodes"
-        ));
-    }
-    Ok(missing)
 }
 
 /// Recent servers answer `NoAuth` for an existing znode that the session may not read.
@@ -198,19 +231,15 @@ async fn exists(session: &mut ServerSession, path: &str) -> Result<bool, Session
     }
 }
 
-/// Returns false if the znode already exists.
+/// Another client may have created the znode meanwhile.
 async fn create_znode(
     session: &mut ServerSession,
     node: &str,
+    acl: &[Acl],
     creator: &str,
-) -> Result<bool, ChrootError> {
-    let acl = [Acl::world(Acl::ALL)];
-    match session
-        .create(node, &[], &acl, CreateMode::Persistent)
-        .await
-    {
-        Ok(_) => Ok(true),
-        Err(SessionError::Server(Code::NodeExists)) => Ok(false),
+) -> Result<(), ChrootError> {
+    match session.create(node, &[], acl, CreateMode::Persistent).await {
+        Ok(_) | Err(SessionError::Server(Code::NodeExists)) => Ok(()),
         Err(SessionError::Server(Code::NoAuth)) => {
             let above = &node[..node.rfind('/').unwrap_or(0).max(1)];
             Err(ChrootError::Denied {

@@ -9,7 +9,8 @@ use crate::error::Kind;
 use crate::znode::workflow::client::ZnodeClient;
 use crate::znode::workflow::errors::Action;
 use crate::znode::workflow::guards;
-use crate::zookeeper::acl_text;
+use crate::zookeeper::acl_audit::HIDES_A_HASH;
+use crate::zookeeper::acl_audit::obstacle_to_inheritance;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::stat_and_acl::Acl;
@@ -77,15 +78,13 @@ fn require_inheritable(
     parent: &ZnodePath,
     acl: &[Acl],
 ) -> Result<(), Error> {
-    let (problem, hint) = if acl.iter().any(|it| acl_text::masked_user(it).is_some()) {
-        (
-            "has a password hash that is hidden from this session",
-            format!("add --acl, or use {}", client.privileged_flags()),
-        )
-    } else if acl.iter().all(|it| it.perms & Acl::WRITE == 0) {
-        ("lets nobody write", "add --acl".to_owned())
-    } else {
+    let Some(problem) = obstacle_to_inheritance(acl) else {
         return Ok(());
+    };
+    let hint = if problem == HIDES_A_HASH {
+        format!("add --acl, or use {}", client.privileged_flags())
+    } else {
+        "add --acl".to_owned()
     };
     let text = format!(
         "nothing was created: a new znode gets the ACL of {:?}, which {problem}",

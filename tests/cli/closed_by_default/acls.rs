@@ -68,6 +68,21 @@ async fn new_znodes_and_uploads_get_the_acl_of_their_parent() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_chroot_gets_the_acl_of_its_parent() {
+    let world = with_user().await;
+    let line = "connection-string zk --create-chroot --chroot";
+    let done = world.zk(&format!("{line} /solr/a/b --login solr")).await;
+    assert!(!done.succeeded().stderr.contains("everyone"), "{done}");
+    for path in ["/solr/a", "/solr/a/b"] {
+        assert_eq!(acl(&world, path), acl(&world, "/solr"));
+    }
+    let masked = "world:anyone:rc,digest:app:hash:rwcda";
+    world.servers.tree(|it| it.protect("/masked", masked));
+    let refused = world.zk(&format!("{line} /masked/a")).await;
+    assert_says(refused.failed(), "--acl");
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_acl_that_is_masked_or_lets_nobody_write_is_not_inherited() {
     let world = created("").await;
     for (parent, acl) in [
