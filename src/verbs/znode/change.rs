@@ -102,13 +102,10 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetArgs) -> Result<
         return Err(Error::new(Kind::Usage, "the data is missing")
             .hint("give DATA, -f FILE, - for standard input, or --null"));
     }
-    if data.as_ref().is_some_and(Vec::is_empty)
-        && args.data.data.as_ref().is_some_and(|it| it == "-")
-    {
-        client
-            .context
-            .ui
-            .warning("standard input was empty, so the new data is empty");
+    // That is what a failed command leaves in a pipe.
+    if data.as_ref().is_some_and(Vec::is_empty) && is_stdin(&args.data) {
+        return Err(Error::new(Kind::Usage, "standard input is empty")
+            .hint("to store empty data, give \"\" as DATA"));
     }
     if args.create && !client.exists(&args.path).await? {
         let znode = NewZnode {
@@ -228,6 +225,11 @@ fn read_data(args: &DataArgs) -> Result<Option<Vec<u8>>, Error> {
         (Some(data), _) => Ok(Some(data.as_encoded_bytes().to_vec())),
         (None, file) => file.as_deref().map(local_files::read).transpose(),
     }
+}
+
+fn is_stdin(args: &DataArgs) -> bool {
+    args.data.as_ref().is_some_and(|it| it == "-")
+        || args.filename.as_deref() == Some(Path::new("-"))
 }
 
 async fn print_result(

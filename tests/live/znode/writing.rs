@@ -87,6 +87,7 @@ fn set(test: &Fixture<'_>) {
     from_stdin(&vec![0; 1 << 20])
         .exits_with(1)
         .stderr_contains("too large");
+    from_stdin(&[]).exits_with(2).stderr_contains("is empty");
     assert!(stored() == Some(nearly_full), "DATA LOSS: /value differs");
 }
 
