@@ -14,7 +14,6 @@ mod quota;
 mod read;
 pub(crate) mod shell;
 mod usage;
-mod version_flag;
 
 use clap::Args;
 use clap::Subcommand;
@@ -299,7 +298,10 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
     if let Some(level) = args.short_verbosity
         && command.lacks_version()
     {
-        version_flag::confirm_log_level(context.ui, level, command.is_dry_run())?;
+        let text = "-v is the expected version in zkCli, but the log level in kubectl";
+        return Err(Error::new(Kind::Usage, text).hint(format!(
+            "use --version {level} to change one znode only at that version, or --v {level} for the log level"
+        )));
     }
     let (name, flags) = command.session();
     let (mut name, workload) = (name?, command.workload());

@@ -195,12 +195,8 @@ fn the_version_flag_of_zkcli_is_not_ignored_silently() {
     let zk = Fixture::new(&["/a"]);
     for verb in ["set zk /a x", "acl set zk /a world:anyone:rwa", "rm zk /a"] {
         let writes = zk.requests(&WRITES);
-        for flag in ["-v 0", "-v0", "-qv=0"] {
-            let declined = zk.answering("n", &format!("{verb} {flag}"));
-            assert!(
-                declined.failed().stderr.contains("--version 0"),
-                "{declined}"
-            );
+        for flag in ["-v 0", "-v0", "-qv=0", "-v 0 --yes", "-v 0 --dry-run"] {
+            zk.fails(&format!("{verb} {flag}"), "--version 0");
         }
         let large = zk.run(&format!("{verb} -v 300"));
         assert!(
@@ -217,16 +213,5 @@ fn the_version_flag_of_zkcli_is_not_ignored_silently() {
         "get zk /a -v 1",
     ] {
         assert_eq!(zk.answering("n", line).succeeded().stderr, "", "{line}");
-    }
-    for outcome in [
-        zk.run("set zk /a x -v 1"),
-        zk.answering("y", "set zk /a x -v 1"),
-        zk.answering("n", "set zk /a x -v 1 --yes"),
-        zk.answering("n", "rm zk /a -v 1 --dry-run"),
-    ] {
-        assert!(
-            outcome.succeeded().stderr.contains("--version 1"),
-            "{outcome}"
-        );
     }
 }
