@@ -81,12 +81,13 @@ pub(crate) async fn resolve_acl(
     let mut acl: Vec<Acl> = Vec::new();
     for entry in parse_acl(text)? {
         if entry.scheme == "auth" {
-            if !entry.id.is_empty() {
-                // The id may hold a password.
-                client.context.ui.warning(
-                    "the id of an auth entry is ignored, and the entry stands for this session's \
-                     login; for another user, write digest:USER:x:PERMISSIONS",
-                );
+            // ZooKeeper ignores the id, which may hold a password.
+            let user = entry.id.split(':').next().filter(|it| !it.is_empty());
+            if user.is_some() && user != client.flags.login.as_deref() {
+                let text = "an auth entry stands for this session's login, and cannot name another";
+                return Err(Error::new(Kind::Usage, text).hint(
+                    "write auth::PERMISSIONS, or digest:USER:x:PERMISSIONS for another user",
+                ));
             }
             acl.extend(client.own_acl(entry.perms).await?);
             continue;

@@ -95,8 +95,9 @@ fn the_id_of_an_auth_entry_is_not_dropped_silently() {
         "acl set zk /a",
     ] {
         let outcome = zk.run(&format!("{verb} auth:bob:hunter2:cdrwa --login app"));
-        assert_says(outcome.succeeded(), "auth entry is ignored");
+        assert_says(outcome.failed(), "digest:USER:x");
         assert!(!outcome.to_string().contains("hunter2"));
+        zk.ok(&format!("{verb} auth:app:hunter2:cdrwa --login app"));
     }
     assert_eq!(zk.run("create zk /e --acl auth::r --login app").stderr, "");
 }
