@@ -6,6 +6,7 @@ use std::path::Path;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use crate::backup::WITHOUT_COUNTERS;
 use crate::backup::skip_large_sequence_gaps;
 use crate::ensemble::formatting::count;
 use crate::ensemble::znode_path::ZnodePath;
@@ -296,7 +297,9 @@ async fn upload(
     let mut parents = guards::missing_parents(client, root, acl.unwrap_or_default()).await?;
     let missing = vec![ZnodeState::Missing; parents.len()];
     inheritance::complete(client, &mut parents, &missing).await?;
-    let mut ops = skip_large_sequence_gaps(context, plan_ops(&znodes, &existing.states));
+    let ops = plan_ops(&znodes, &existing.states);
+    let planned = ops.len();
+    let mut ops = skip_large_sequence_gaps(context, ops);
     sequence_counters::skip_forbidden(client, root, &mut ops).await?;
     sequence_counters::limit_total(context.ui, &mut ops);
     let created: Vec<&DesiredZnode> = ops
@@ -327,6 +330,9 @@ async fn upload(
                 .await;
         }
         return Ok(changes);
+    }
+    if ops.len() < planned {
+        client.ask(WITHOUT_COUNTERS).await?;
     }
     if 0 < changes.overwritten {
         client

@@ -264,7 +264,10 @@ fn a_counter_that_cannot_be_kept_is_named() {
         tree.znode("/a/huge").counter = 2_000_000;
     });
     for destination in ["new", "existing"] {
-        let outcome = zk.run("cp zk -r zk:/a zk:/b");
+        let before = zk.paths();
+        zk.fails("cp zk -r zk:/a zk:/b", "--yes");
+        assert_eq!(zk.paths(), before);
+        let outcome = zk.run("cp zk -r zk:/a zk:/b --yes");
         for text in [
             "1 sequence counter cannot be kept",
             "--superuser",
@@ -276,7 +279,7 @@ fn a_counter_that_cannot_be_kept_is_named() {
             );
         }
     }
-    zk.ok("cp zk -r zk:/a zk:/b --superuser");
+    zk.ok("cp zk -r zk:/a zk:/b --superuser --yes");
     assert_eq!(zk.tree(|tree| tree.nodes["/b/closed"].counter), 7);
 }
 

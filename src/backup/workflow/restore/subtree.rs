@@ -74,6 +74,9 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// uses space on the servers' disks.
 const MAX_SEQUENCE_GAP: u32 = 1_000_000;
 
+/// The question after the warnings about sequence counters that cannot be kept.
+pub(crate) const WITHOUT_COUNTERS: &str = "Continue, although sequence numbers may then repeat?";
+
 const REFUSED: &str = "cannot restore znodes to";
 const OVERTAKEN: &str = "another change may have missed or discarded the restored znodes of";
 
@@ -128,7 +131,10 @@ pub(crate) async fn run(
     );
     let access = Box::pin(repair).await?;
     let states = verdicts.iter().map(|it| it.state).collect::<Vec<_>>();
-    let mut ops = skip_large_sequence_gaps(context, plan_ops(&wanted, &states));
+    let ops = plan_ops(&wanted, &states);
+    let planned = ops.len();
+    let mut ops = skip_large_sequence_gaps(context, ops);
+    let loses_counters = ops.len() < planned;
     let versions = wanted
         .iter()
         .zip(&verdicts)
@@ -156,6 +162,9 @@ pub(crate) async fn run(
     if report.is_dry_run() {
         report.record(outcome.steps(&ops));
         return Ok(Exit::Success);
+    }
+    if loses_counters {
+        context.confirm(WITHOUT_COUNTERS, "restored")?;
     }
     confirm_overwrite(context, options, &outcome)?;
     let work = async {
