@@ -16,6 +16,7 @@ use crate::apply::workflow::lookup::refusal;
 use crate::apply::workflow::options::ApplyFlags;
 use crate::apply::workflow::options::Bootstrap;
 use crate::apply::workflow::repairs;
+use crate::apply::workflow::schedule;
 use crate::apply::workflow::survey::Survey;
 use crate::cluster::change::disk_move::disks_to_replace;
 use crate::cluster::observe::preflight::preflight;
@@ -376,7 +377,12 @@ pub(super) async fn warn_of_connected_users(context: &Context<'_>, survey: &Surv
 }
 
 /// Lists the changes, and asks once for all workflows if anything is removed.
-pub(super) fn confirm(context: &Context<'_>, survey: &Survey, risks: &[Risk]) -> Result<(), Error> {
+pub(super) fn confirm(
+    context: &Context<'_>,
+    flags: &ApplyFlags,
+    survey: &Survey,
+    risks: &[Risk],
+) -> Result<(), Error> {
     let deletes = risks.iter().any(|it| it.consent != Consent::WeakenSecurity);
     let Context { ui, cluster } = context;
     let (current, changes) = (survey.origin(), survey.changes(Naming::User));
@@ -405,7 +411,9 @@ pub(super) fn confirm(context: &Context<'_>, survey: &Survey, risks: &[Risk]) ->
         "Change ensemble {} in namespace {}, context {}, as listed above? {effect}.",
         current.name, cluster.namespace, cluster.context
     );
-    if deletes || shrinks || survey.schedule.is_removal() {
+    let ends_backups =
+        survey.schedule.is_removal() && !flags.consent().names(&schedule::removal_risk());
+    if deletes || shrinks || ends_backups {
         context.confirm(&question, "changed")?;
     }
     Ok(())

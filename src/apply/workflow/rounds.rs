@@ -440,7 +440,7 @@ impl Run<'_> {
             Box::pin(schedule::check_admission(context, ensemble, backup)).await?;
         }
         if !flags.is_dry_run() && self.confirmed.as_ref() != Some(&survey.stages) {
-            preflight::confirm(context, survey, &risks)
+            preflight::confirm(context, flags, survey, &risks)
                 .inspect_err(|_| self.is_cancelled = context.ui.stderr_is_terminal())?;
             self.confirmed = Some(survey.stages.clone());
         }

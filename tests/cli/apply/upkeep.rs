@@ -433,7 +433,7 @@ async fn delete_names_the_alerts_that_stay() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_dry_run_warns_of_less_retention_and_of_an_old_image() {
+async fn a_dry_run_refuses_to_drop_the_retention_of_a_manual_schedule() {
     let world = with_claim("").await;
     world.zk(&format!("{SCHEDULE} --keep 30")).await.succeeded();
     let key = age::pq::Identity::generate().to_public();
@@ -443,8 +443,7 @@ async fn a_dry_run_warns_of_less_retention_and_of_an_old_image() {
         "--dry-run",
     )
     .await;
-    says(outcome.succeeded(), "the schedule had --keep=30");
-    says(&outcome, "too old to encrypt");
+    says(outcome.failed(), "has no backup.keep or keepDays");
 }
 
 #[tokio::test(start_paused = true)]
