@@ -7,9 +7,9 @@ spec: {}
 # Labels for the objects and pods of both the chart and the ensemble. A change restarts the servers.
 commonLabels: {}
 
-# Whether the Job may create an empty ensemble. With true, it does unless it finds backups of this
-# ensemble in spec.backup.to, and with "always" in any case. Set this to false after the installation,
-# so that clients never find an empty ensemble in place of a lost one.
+# Whether the Job may create an empty ensemble. With true, it does unless spec.backup.to has
+# backups of this ensemble or cannot be read, and with "always" in any case. Set this to false after the
+# installation, so that clients never find an empty ensemble in place of a lost one.
 bootstrap: true
 
 # Each of these allows a change that is otherwise refused. Set it for one release only.

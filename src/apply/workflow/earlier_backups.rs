@@ -58,7 +58,10 @@ pub(super) async fn check(
                 "cannot tell whether {place} has backups of ensemble {name}: {}",
                 error.message
             );
-            Err(Error { message, ..error }.hint(start_afresh(context)))
+            let remedy = "check the destination and its credentials, and that the backups' image has this version of kubectl-zk";
+            Err(Error { message, ..error }
+                .hint(remedy)
+                .hint(start_afresh(context)))
         }
     }
 }

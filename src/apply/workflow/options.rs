@@ -43,8 +43,8 @@ pub(crate) struct ApplyFlags {
     /// Allow replacing the disks whose class or size cannot be changed in place
     #[arg(long)]
     pub(super) replace_disks: bool,
-    /// Allow weakening TLS, logins or the NetworkPolicy, or only one object, such as tls, backup,
-    /// user/NAME or allowFrom/NAMESPACE (can be repeated)
+    /// Allow weakening TLS, logins, backups or the NetworkPolicy, or only one object, such as tls,
+    /// backup, user/NAME or allowFrom/NAMESPACE (can be repeated)
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = ANY, value_name = "OBJECT")]
     weaken_security: Vec<String>,
     /// Continue even if connected clients are cut off, or the data is too large or cannot be examined,
@@ -56,7 +56,7 @@ pub(crate) struct ApplyFlags {
     #[arg(long)]
     pub(super) force_conflicts: bool,
     /// Whether an ensemble that does not exist may be created without data; true allows it unless the
-    /// file's backup destination has backups of it
+    /// file's backup destination has backups of it or cannot be read
     #[arg(long, value_enum, hide_possible_values = true, default_value = "true", num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false|always")]
     pub(super) bootstrap: Bootstrap,
     /// Run unattended: create no ensemble, keep the emergency changes that an unchanged file would
