@@ -1,11 +1,14 @@
 //! Chooses the mode of an ensemble's NetworkPolicy from the policies of its namespace.
 //! It has the default for a new ensemble, and the warnings about other policies and about Cilium.
 
+use std::cell::Cell;
+
 use crate::cluster::change::admission_dry_run::admit_policy;
 use crate::cluster::observe::minimal_pod_observation;
 use crate::cluster::observe::preflight::network_policies::CILIUM_API;
 use crate::cluster::observe::preflight::network_policies::current_policies;
 use crate::cluster::observe::preflight::network_policies::other_policy_apis;
+use crate::cluster::observe::preflight::preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::network_policy::ClientSource;
@@ -114,12 +117,28 @@ async fn with_default_policy(
         }
         Ok(desired)
     };
-    work.await.map_err(|error: Error| {
-        error.hint(text!(
-            "to go without a NetworkPolicy, so that every pod can connect, use {}",
-            NETWORK_POLICY.set(false)
-        ))
-    })
+    let error: Error = match work.await {
+        Ok(desired) => return Ok(desired),
+        Err(error) => error,
+    };
+    if Box::pin(is_taken(context, &ensemble)).await {
+        return Ok(ensemble);
+    }
+    Err(error.hint(text!(
+        "to go without a NetworkPolicy, so that every pod can connect, use {}",
+        NETWORK_POLICY.set(false)
+    )))
+}
+
+/// Whether retained disks have settings that decide the policy, or the caller will refuse the name.
+async fn is_taken(context: &Context<'_>, ensemble: &Ensemble) -> bool {
+    let has_settings = Cell::new(false);
+    let desired = |stored: &Intent| {
+        has_settings.set(matches!(stored, Intent::Known(_)));
+        ensemble.clone()
+    };
+    let found = preflight(context.cluster, &ensemble.name, &desired).await;
+    found.is_ok_and(|it| has_settings.get() || !it.existing.strangers.is_empty())
 }
 
 async fn require_ingress(context: &Context<'_>, ensemble: &Ensemble) -> Result<Ingress, Error> {

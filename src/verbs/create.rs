@@ -224,7 +224,12 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Re
     } else {
         Box::pin(required_secrets::check(context, &ensemble)).await?;
     }
-    let ensemble = with_cluster_defaults(context, ensemble, options.omitted).await?;
+    let mut omitted = options.omitted;
+    // Disks that are discarded must not excuse a missing policy.
+    if options.discard_data && omitted.policy == PolicyDetection::Optional {
+        omitted.policy = PolicyDetection::Required;
+    }
+    let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     converge(context, ensemble, options).await
 }
 

@@ -121,10 +121,22 @@ async fn a_missing_permission_does_not_leave_an_ensemble_open() {
         let permission = format!("{verb} networkpolicies.networking.k8s.io");
         let [default, requested] = [World::default(), World::default()];
         default.api.deny(&permission);
-        assert_needs_opt_out(&default, &permission).await;
+        assert_needs_opt_out(&default, &permission.replace(' ', " on ")).await;
         requested.api.deny(&permission);
         requested.zk("create zk --allow-from kafka").await.failed();
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_disks_that_stay_remember_the_choice_of_no_policy() {
+    let world = World::default();
+    let line = "create zk --network-policy=false";
+    world.zk(line).await.succeeded();
+    world.zk("delete zk --yes").await.succeeded();
+    world.api.deny("list networkpolicies.networking.k8s.io");
+    let afresh = world.zk("create zk --discard-data --yes").await;
+    assert_says(afresh.failed(), "networkpolicies");
+    world.zk("create zk").await.succeeded();
 }
 
 #[tokio::test(start_paused = true)]

@@ -82,7 +82,7 @@ pub(crate) const CREATE_NEEDS: &[Need] = &[
         "patch",
         "marks the disks as those of a founded ensemble; writes to the disks that it reuses",
     ),
-    optional(
+    required(
         NETWORK_POLICIES,
         "list",
         "whether other policies select the pods, for the default policy",

@@ -84,7 +84,13 @@ pub(crate) async fn run_checks(
     let policy = Box::pin(with_policy_mode(context, desired.clone(), omitted.policy)).await;
     let (desired, refusal) = match policy {
         Ok(desired) => (desired, None),
-        Err(error) => (desired, Some(critical_result("network", error))),
+        Err(error) => {
+            let with_policy = Ensemble {
+                network_policy: true,
+                ..desired
+            };
+            (with_policy, Some(critical_result("network", error)))
+        }
     };
     let others = OmittedFlags {
         policy: PolicyDetection::None,
