@@ -24,6 +24,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::forecast::Forecast;
 use crate::ensemble::intent::network_policy::PolicyDetection;
+use crate::ensemble::intent::network_policy::PolicyMode;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::Routing;
 use crate::ensemble::intent::variable_defaults;
@@ -136,7 +137,10 @@ impl PreparedSnapshot {
                 "the settings of the former ensemble are not in the backup: those of `create` are \
                  taken",
             );
-            return Ok(Ensemble::recommended(name.clone()));
+            return Ok(Ensemble {
+                network_policy_mode: Some(PolicyMode::Namespace),
+                ..Ensemble::recommended(name.clone())
+            });
         };
         let mut known = store::settings(known).map_err(|why| {
             let error = Error::new(Kind::Usage, "cannot read the settings in the backup");
@@ -187,7 +191,10 @@ impl PreparedSnapshot {
     }
 
     pub(crate) fn admit_clients_of_source(&self, context: &Context<'_>, stored: &mut Ensemble) {
-        stored.admit_clients_of(&self.manifest.namespace, &context.cluster.namespace);
+        // A data directory does not say where it is from.
+        if !self.manifest.namespace.is_empty() {
+            stored.admit_clients_of(&self.manifest.namespace, &context.cluster.namespace);
+        }
     }
 
     /// Returns how a new ensemble with the `stored` settings gets its policy. The mode is detected
