@@ -218,9 +218,9 @@ impl ZnodeCommand {
     /// Whether zkCli would take `-v` for a version, and `--version` is not given.
     fn lacks_version(&self) -> bool {
         match self {
-            Self::Set(it) => it.version.is_none(),
+            Self::Set(it) => it.version.is_none() && !it.create,
             Self::Rm(it) => it.version.is_none() && !it.recursive,
-            Self::Acl(AclCommand::Set(it)) => it.version.is_none(),
+            Self::Acl(AclCommand::Set(it)) => it.version.is_none() && !it.recursive,
             _ => false,
         }
     }

@@ -110,7 +110,7 @@ fn no_output_has_a_password_or_a_hash() {
             "acl audit zk /a -o json",
         ] {
             let output = zk
-                .run(&format!("{line} {login} -v9"))
+                .run(&format!("{line} {login} --v=9"))
                 .succeeded()
                 .to_string();
             assert!(output.contains("digest:app:x:"), "{line}: {output}");

@@ -95,7 +95,8 @@ fn the_id_of_an_auth_entry_is_not_dropped_silently() {
         "acl set zk /a",
     ] {
         let outcome = zk.run(&format!("{verb} auth:bob:hunter2:cdrwa --login app"));
-        assert_says(outcome.failed(), "digest:USER:x");
+        assert_eq!(outcome.exit.code(), 2, "{outcome}");
+        assert_says(&outcome, "digest:USER:x");
         assert!(!outcome.to_string().contains("hunter2"));
         zk.ok(&format!("{verb} auth:app:hunter2:cdrwa --login app"));
     }

@@ -196,7 +196,9 @@ fn the_version_flag_of_zkcli_is_not_ignored_silently() {
     for verb in ["set zk /a x", "acl set zk /a world:anyone:rwa", "rm zk /a"] {
         let writes = zk.requests(&WRITES);
         for flag in ["-v 0", "-v0", "-qv=0", "-v 0 --yes", "-v 0 --dry-run"] {
-            zk.fails(&format!("{verb} {flag}"), "--version 0");
+            let refused = zk.run(&format!("{verb} {flag}"));
+            assert_eq!(refused.exit, Exit::Usage, "{refused}");
+            assert!(refused.stderr.contains("--version 0"), "{refused}");
         }
         let large = zk.run(&format!("{verb} -v 300"));
         assert!(
@@ -210,6 +212,7 @@ fn the_version_flag_of_zkcli_is_not_ignored_silently() {
         "set zk /a x --v 1",
         "set zk /a x --v=1",
         "set zk /a x",
+        "set zk /a x --create -v 1",
         "get zk /a -v 1",
     ] {
         assert_eq!(zk.answering("n", line).succeeded().stderr, "", "{line}");

@@ -79,10 +79,10 @@ struct Scenario<'a> {
 }
 
 impl Scenario<'_> {
-    /// Runs a command at `-v9`. It must succeed.
+    /// Runs a command at log level 9. It must succeed.
     #[track_caller]
     fn run(&self, line: &str) -> Run {
-        let run = plugin(self.zk, &format!("{line} -v9")).exits_with(0);
+        let run = plugin(self.zk, &format!("{line} --v=9")).exits_with(0);
         self.leaks.add_run(line, &run);
         run
     }
