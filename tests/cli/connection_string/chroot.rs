@@ -24,7 +24,6 @@ async fn every_node_is_made_once() {
     zk-server-2-0 sync /
     zk-server-2-0 exists /a
     zk-server-2-0 create /a
-    zk-server-2-0 exists /a/b
     zk-server-2-0 create /a/b
     zk-server-2-0 sync /
     zk-server-2-0 exists /a/b
@@ -121,12 +120,12 @@ async fn a_dry_run_creates_nothing_and_still_verifies() {
         "{outcome}"
     );
     assert!(world.servers.tree(|tree| !tree.nodes.contains_key("/a")));
-    world
-        .servers
-        .tree(|it| it.protect("/a", "digest:solr:hash:rwcda"));
-    let outcome = world.zk(&line).await;
-    assert!(
-        outcome.stderr.contains("the ACL of /a may not"),
-        "{outcome}"
-    );
+    for (acl, problem) in [
+        ("digest:solr:hash:rwcda", "the ACL of /a does not"),
+        ("world:anyone:r,sasl:solr:rwcda", "the ACL of /a may not"),
+    ] {
+        world.servers.tree(|it| it.protect("/a", acl));
+        let outcome = world.zk(&line).await;
+        assert!(outcome.stderr.contains(problem), "{outcome}");
+    }
 }

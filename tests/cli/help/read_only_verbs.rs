@@ -50,8 +50,8 @@ fn of_connection_string() {
                              [default: only the string]
 
     Other options:
-          --create-chroot                   Create the missing znodes of the chroot, with an ACL that
-                                            lets everyone change them
+          --create-chroot                   Create the missing znodes of the chroot: open to everyone at
+                                            the top, else with the parent's ACL
           --dry-run[=<none|client|server>]  Only show what --create-chroot or --secret-namespace would
                                             write [possible values: none, client, server]
           --secret-namespace <NAMESPACE>    Store it as a Secret in this namespace, with the password of
