@@ -191,9 +191,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s q -l qu
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -s f -l filename -d 'Ensemble file, directory of such files, or - for standard input (can be repeated)' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l delete-users -d 'Allow deleting the users that the file does not list, or only the named ones' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l weaken-security -d 'Allow weakening TLS, logins or the NetworkPolicy, or only one object, such as tls, backup, user/NAME or allowFrom/NAMESPACE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l weaken-security -d 'Allow weakening TLS, logins, backups or the NetworkPolicy, or only one object, such as tls, backup, user/NAME or allowFrom/NAMESPACE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l force -d 'Continue even if connected clients are cut off, or the data is too large or cannot be examined, and do not try a new image first; with values, only if they name all settings that change (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l bootstrap -d 'Whether an ensemble that does not exist may be created without data; true allows it unless the file\'s backup destination has backups of it' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l bootstrap -d 'Whether an ensemble that does not exist may be created without data; true allows it unless the file\'s backup destination has backups of it or cannot be read' -r -f -a "true\t''
 false\t''
 always\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand apply" -l release -d 'Name of this deployment, such as a commit: wait for Secrets, revert an update with which no server serves, and let no retry or rollback reuse a consent [default: $KUBECTL_ZK_RELEASE]' -r
@@ -2411,7 +2411,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l servers -d 'List every server by its own address: the members of the committed configuration'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l external -d 'Use the external addresses of the load balancer or of the Kubernetes nodes'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l create-chroot -d 'Create the missing znodes of the chroot, with an ACL that lets everyone change them'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l create-chroot -d 'Create the missing znodes of the chroot: open to everyone at the top, else with the parent\'s ACL'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l verify -d 'Open a session through every address first, and check its certificate; print nothing if one fails'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l wait -d 'Wait until there is an external address, and with --verify until every address answers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l plaintext -d 'Use the plaintext port of an ensemble with --tls=both'

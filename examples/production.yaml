@@ -26,7 +26,7 @@ spec:
     to: pvc/backups
     keep: 14
     # A plugin that was built from source needs an image that contains it:
-    # image: registry.example.com/kubectl-zk:0.1.2
+    # image: registry.example.com/kubectl-zk:0.2.0
   monitoring:
     labels:
       release: prometheus
