@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use k8s_openapi::api::core::v1::ConfigMap;
 use serde_json::json;
 
 use crate::apply::workflow::options::ApplyFlags;
@@ -21,11 +22,14 @@ use crate::error::Kind;
 use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::observation::temporary_pod::Stage;
+use crate::poll;
 use crate::text::text;
 use crate::text::wording::Notation;
 use crate::workflow::temporary_pod::TemporaryPod;
 
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(120);
+
+const ATTEMPTS: u8 = 4;
 
 /// A destination that cannot be read may have backups too.
 pub(super) async fn check(
@@ -86,7 +90,21 @@ async fn find_newest(
         apply_schedule(cluster, &[json!(schedule.service_account())]).await?;
     }
     let pod = TemporaryPod::new(context, name);
-    let search = Box::pin(pod.try_out(ensemble, schedule.search_pod(ensemble), timeout));
+    let attempt = || Box::pin(pod.try_out(ensemble, schedule.search_pod(ensemble), timeout));
+    let is_free = || async {
+        let marker = cluster.get::<ConfigMap>(&name.image_trial()).await?;
+        Ok::<_, Error>(marker.is_none().then_some(()))
+    };
+    // The chart runs two Jobs at once, and the later search deletes the pod of the earlier one.
+    let search = async {
+        for _ in 1..ATTEMPTS {
+            match attempt().await? {
+                (Stage::Gone, _) => poll::until(timeout, is_free).await?,
+                ended => return Ok(ended),
+            }
+        }
+        attempt().await
+    };
     let ended = pod.remove_after(search).await;
     // A failure here must not hide a backup. The schedule takes over an account that stays.
     if is_temporary && let Ok(Some(account)) = account().await {

@@ -507,3 +507,28 @@ async fn backups_of_a_lost_ensemble_forbid_an_empty_one() {
     assert_says(&outcome, "--bootstrap=always");
     assert_eq!(world.api.names(), empty(3).api.names());
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_search_for_backups_that_another_run_displaces_is_repeated() {
+    let backup = "backup: {schedule: '@daily', to: 's3://b/zk/', image: 'zk:1'}";
+    let [undisturbed, world] = [empty(3), empty(3)];
+    for world in [&undisturbed, &world] {
+        let found = PodOutcome::Ended(0, "zk-backup-20270101-030000.tgz");
+        world.api.store(|it| it.controllers.trial = Some(found));
+    }
+    apply(&undisturbed, backup, "").await.failed();
+    let log = undisturbed.api.log();
+    let mut requests = log.lines();
+    let creation = requests.position(|it| it.starts_with("create pods/zk-image-trial"));
+    let displace = ApiFault::Meanwhile(|store| {
+        let is_trial = |name: &str| name.starts_with("zk-image-trial");
+        store.objects.retain(|key, _| !is_trial(&key.2));
+    });
+    world
+        .api
+        .fault(Trigger::At(creation.unwrap() + 2), displace);
+    assert_says(
+        apply(&world, backup, "").await.failed(),
+        "--from s3://b/zk/",
+    );
+}
