@@ -121,7 +121,7 @@ async fn with_default_policy(
         Ok(desired) => return Ok(desired),
         Err(error) => error,
     };
-    if Box::pin(is_taken(context, &ensemble)).await {
+    if Box::pin(is_excused(context, &ensemble)).await {
         return Ok(ensemble);
     }
     Err(error.hint(text!(
@@ -130,15 +130,19 @@ async fn with_default_policy(
     )))
 }
 
-/// Whether retained disks have settings that decide the policy, or the caller will refuse the name.
-async fn is_taken(context: &Context<'_>, ensemble: &Ensemble) -> bool {
-    let has_settings = Cell::new(false);
+/// Whether retained disks remember that they had no policy, or the caller will refuse the name.
+async fn is_excused(context: &Context<'_>, ensemble: &Ensemble) -> bool {
+    let had_none = Cell::new(false);
     let desired = |stored: &Intent| {
-        has_settings.set(matches!(stored, Intent::Known(_)));
+        had_none.set(matches!(stored, Intent::Known(it) if !it.network_policy));
         ensemble.clone()
     };
     let found = preflight(context.cluster, &ensemble.name, &desired).await;
-    found.is_ok_and(|it| has_settings.get() || !it.existing.strangers.is_empty())
+    // The caller waits for what is being deleted, and a restore can take over a Secret.
+    found.is_ok_and(|found| {
+        let mut strangers = found.existing.strangers.iter();
+        found.terminating.is_empty() && (had_none.get() || strangers.any(|it| it.kind != "Secret"))
+    })
 }
 
 async fn require_ingress(context: &Context<'_>, ensemble: &Ensemble) -> Result<Ingress, Error> {

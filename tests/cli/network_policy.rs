@@ -136,6 +136,16 @@ async fn only_disks_that_stay_remember_the_choice_of_no_policy() {
     world.api.deny("list networkpolicies.networking.k8s.io");
     let afresh = world.zk("create zk --discard-data --yes").await;
     assert_says(afresh.failed(), "networkpolicies");
+    let set_deletion = |time: Value| {
+        let set = |it: &mut Value| it["metadata"]["deletionTimestamp"] = time;
+        let claim = "data-zk-server-1-0";
+        world
+            .api
+            .store(|it| it.change("persistentvolumeclaims", claim, set));
+    };
+    set_deletion(json!("2027-01-01T00:00:00Z"));
+    assert_says(world.zk("create zk").await.failed(), "networkpolicies");
+    set_deletion(Value::Null);
     world.zk("create zk").await.succeeded();
 }
 
