@@ -16,7 +16,6 @@ use crate::apply::workflow::lookup::refusal;
 use crate::apply::workflow::options::ApplyFlags;
 use crate::apply::workflow::options::Bootstrap;
 use crate::apply::workflow::repairs;
-use crate::apply::workflow::schedule;
 use crate::apply::workflow::survey::Survey;
 use crate::cluster::change::disk_move::disks_to_replace;
 use crate::cluster::observe::preflight::preflight;
@@ -411,8 +410,9 @@ pub(super) fn confirm(
         "Change ensemble {} in namespace {}, context {}, as listed above? {effect}.",
         current.name, cluster.namespace, cluster.context
     );
-    let ends_backups =
-        survey.schedule.is_removal() && !flags.consent().names(&schedule::removal_risk());
+    // The flag without a value may have been given for something else.
+    let named = (Consent::WeakenSecurity, "backup");
+    let ends_backups = survey.schedule.is_removal() && !flags.consent().consents.contains(&named);
     if deletes || shrinks || ends_backups {
         context.confirm(&question, "changed")?;
     }

@@ -58,7 +58,9 @@ async fn backups_do_not_end_unnoticed() {
         .await
         .failed();
     assert_eq!(world.api.applied_changes(), "");
-    assert_refused(&world, "replicas: 3", "", "--yes").await;
+    for flags in ["", "--weaken-security"] {
+        assert_refused(&world, "replicas: 3", flags, "--yes").await;
+    }
     apply(&world, "replicas: 3", "--yes").await.succeeded();
     assert_eq!(findings(&world, "status zk").await, ["removed-backups"]);
     apply(&world, BACKUP, "").await.succeeded();
