@@ -26,8 +26,9 @@ use crate::ui::terminal::escape;
 
 const HISTORY_LINES: usize = 1000;
 
-/// Nobody reads a prompt and answers it in less time.
-const REACTION_TIME: Duration = Duration::from_millis(50);
+/// Nobody reads a prompt and presses the first key in less time. The rest of a pasted line can take
+/// longer, because each key is echoed.
+const REACTION_TIME: Duration = Duration::from_millis(250);
 
 /// The position of the text to replace, and the texts that can replace it.
 pub(crate) type Completions = (usize, Vec<String>);
@@ -142,18 +143,23 @@ fn edit(
     history_file: Option<PathBuf>,
 ) -> rustyline::Result<()> {
     let mut editor: Editor<Helper, FileHistory> = Editor::with_config(config()?)?;
-    editor.set_helper(Some(Helper(typed.clone())));
+    editor.set_helper(Some(Helper {
+        typed: typed.clone(),
+        first_key: Cell::default(),
+    }));
     if let Some(file) = history_file {
         drop(editor.load_history(&file));
     }
     for (prompt, is_recalled) in prompts {
         let began = Instant::now();
-        drop(typed.send(match editor.readline(&prompt) {
+        let read = editor.readline(&prompt);
+        let first_key = editor.helper().and_then(|it| it.first_key.take());
+        drop(typed.send(match read {
             Ok(text) => {
                 if is_recalled {
                     editor.add_history_entry(&text)?;
                 }
-                if began.elapsed() < REACTION_TIME {
+                if first_key.unwrap_or_else(Instant::now) - began < REACTION_TIME {
                     Typed::Ahead(text)
                 } else {
                     Typed::Text(text)
@@ -167,8 +173,11 @@ fn edit(
     Ok(())
 }
 
-/// Passes each Tab on to the owner of the `LineEditor`.
-struct Helper(UnboundedSender<Typed>);
+/// Passes each Tab on to the owner of the `LineEditor`, and notes when a line begins.
+struct Helper {
+    typed: UnboundedSender<Typed>,
+    first_key: Cell<Option<Instant>>,
+}
 
 impl Completer for Helper {
     type Candidate = String;
@@ -180,13 +189,24 @@ impl Completer for Helper {
         _: &rustyline::Context<'_>,
     ) -> rustyline::Result<Completions> {
         let (answer, answered) = mpsc::channel();
-        drop(self.0.send(Typed::Tab(line[..cursor].to_owned(), answer)));
+        drop(
+            self.typed
+                .send(Typed::Tab(line[..cursor].to_owned(), answer)),
+        );
         Ok(answered.recv().unwrap_or_default())
     }
 }
 
 impl rustyline::hint::Hinter for Helper {
     type Hint = String;
+
+    /// The editor calls this after every key.
+    fn hint(&self, line: &str, _: usize, _: &rustyline::Context<'_>) -> Option<String> {
+        if !line.is_empty() && self.first_key.get().is_none() {
+            self.first_key.set(Some(Instant::now()));
+        }
+        None
+    }
 }
 
 impl rustyline::highlight::Highlighter for Helper {}
