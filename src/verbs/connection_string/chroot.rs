@@ -61,7 +61,7 @@ pub(crate) async fn create(
     let failed = |why: ChrootError| {
         let hint = match why {
             ChrootError::Denied { .. } => Text::from(
-                "create it with a client that the ACL allows, or choose another --chroot",
+                "add --login with a user whom that ACL allows, or create it with `znode create --superuser`",
             ),
             ChrootError::NotInheritable(_) => command!(
                 "kubectl zk znode create {} {} -p --acl ACL",
