@@ -85,7 +85,7 @@ impl Ensemble {
         };
         let names = self
             .admitted_clients()
-            .map(|all| all.iter().map(name).collect::<Vec<_>>().join(", "));
+            .map(|all| all.iter().map(name).collect::<Vec<_>>().join(" and "));
         match names {
             None if self.network_policy => "the NetworkPolicy admits every client".to_owned(),
             None => "the ensemble has no NetworkPolicy that restricts its clients".to_owned(),
