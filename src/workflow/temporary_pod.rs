@@ -194,6 +194,11 @@ impl<'a> TemporaryPod<'a> {
                 cluster.list_labelled(&selector).await?.pop()
             }
             Some(Owner::Nobody) => cluster.get(&name).await?.filter(is_own),
+            // The container of a pod that is being deleted ends with an error that says nothing.
+            Some(Owner::Trial) => {
+                let is_alive = |pod: &Pod| is_own(pod) && pod.metadata.deletion_timestamp.is_none();
+                cluster.listed(&name).await?.filter(is_alive)
+            }
             _ => cluster.listed(&name).await?.filter(is_own),
         };
         let Some(pod) = pod else {

@@ -1,6 +1,7 @@
 //! Refuses to create an empty ensemble where its file's backup destination has backups of it.
 //! It holds the timeout of the search. `apply --bootstrap=always` lifts the refusal.
 
+use std::cell::Cell;
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::ConfigMap;
@@ -23,6 +24,7 @@ use crate::manifest::scheduled_backup_objects::Schedule;
 use crate::manifest::scheduled_backup_objects::Store;
 use crate::observation::temporary_pod::Stage;
 use crate::poll;
+use crate::poll::Ended;
 use crate::text::text;
 use crate::text::wording::Notation;
 use crate::workflow::temporary_pod::TemporaryPod;
@@ -78,44 +80,61 @@ async fn find_newest(
     timeout: Duration,
 ) -> Result<Option<String>, Error> {
     let (cluster, name) = (context.cluster, &ensemble.name);
-    let account = async || {
-        let objects = existing_schedule_objects(cluster, name).await;
-        objects.map(|all| {
-            all.into_iter()
-                .find(|it| it.account_annotations().is_some())
-        })
-    };
-    let is_temporary = account().await?.is_none();
-    if is_temporary {
-        apply_schedule(cluster, &[json!(schedule.service_account())]).await?;
-    }
-    let pod = TemporaryPod::new(context, name);
-    let attempt = || Box::pin(pod.try_out(ensemble, schedule.search_pod(ensemble), timeout));
-    let is_free = || async {
-        let marker = cluster.get::<ConfigMap>(&name.image_trial()).await?;
-        Ok::<_, Error>(marker.is_none().then_some(()))
+    let (pod, has_made_account) = (TemporaryPod::new(context, name), Cell::new(false));
+    let attempt = async || {
+        let objects = existing_schedule_objects(cluster, name).await?;
+        if objects.iter().all(|it| it.account_annotations().is_none()) {
+            has_made_account.set(true);
+            apply_schedule(cluster, &[json!(schedule.service_account())]).await?;
+        }
+        Box::pin(pod.try_out(ensemble, schedule.search_pod(ensemble), timeout)).await
     };
     // The chart runs two Jobs at once, and the later search deletes the pod of the earlier one.
-    let search = async {
+    let attempts = async {
         for _ in 1..ATTEMPTS {
             match attempt().await? {
-                (Stage::Gone, _) => poll::until(timeout, is_free).await?,
+                (Stage::Gone, _) => await_other_search(context, ensemble, timeout).await?,
                 ended => return Ok(ended),
             }
         }
         attempt().await
     };
+    // The account goes before the pod, so that a run which waits for this one creates it again.
+    let search = async {
+        let ended = attempts.await;
+        // A failure here must not hide a backup. A schedule takes over an account that stays.
+        if has_made_account.get()
+            && let Ok([account]) = existing_schedule_objects(cluster, name).await.as_deref()
+            && account.account_annotations().is_some()
+        {
+            let _ = delete_schedule_object(cluster, account).await;
+        }
+        ended
+    };
     let ended = pod.remove_after(search).await;
-    // A failure here must not hide a backup. The schedule takes over an account that stays.
-    if is_temporary && let Ok(Some(account)) = account().await {
-        let _ = delete_schedule_object(cluster, &account).await;
-    }
     let why = match ended? {
         (Stage::Done, file) => return Ok(Some(file).filter(|it| !it.is_empty())),
         (Stage::Failed, why) => why,
         (_, why) => format!("the search did not finish: {why}"),
     };
     Err(Error::new(Kind::Cluster, why))
+}
+
+/// A search that outlasts the timeout was killed, so only a signal is an error.
+async fn await_other_search(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    timeout: Duration,
+) -> Result<(), Error> {
+    let marker = ensemble.name.image_trial();
+    let has_ended = || async {
+        let found = context.cluster.get::<ConfigMap>(&marker).await;
+        Ok(matches!(found, Ok(None)).then_some(()))
+    };
+    match poll::until(timeout, has_ended).await {
+        Ok(()) | Err(Ended::Deadline(_)) => Ok(()),
+        Err(signal) => Err(signal.into()),
+    }
 }
 
 fn refusal(

@@ -511,24 +511,35 @@ async fn backups_of_a_lost_ensemble_forbid_an_empty_one() {
 #[tokio::test(start_paused = true)]
 async fn a_search_for_backups_that_another_run_displaces_is_repeated() {
     let backup = "backup: {schedule: '@daily', to: 's3://b/zk/', image: 'zk:1'}";
-    let [undisturbed, world] = [empty(3), empty(3)];
-    for world in [&undisturbed, &world] {
+    let with_backup = || {
+        let world = empty(3);
         let found = PodOutcome::Ended(0, "zk-backup-20270101-030000.tgz");
         world.api.store(|it| it.controllers.trial = Some(found));
-    }
+        world
+    };
+    let undisturbed = with_backup();
     apply(&undisturbed, backup, "").await.failed();
-    let log = undisturbed.api.log();
-    let mut requests = log.lines();
-    let creation = requests.position(|it| it.starts_with("create pods/zk-image-trial"));
-    let displace = ApiFault::Meanwhile(|store| {
-        let is_trial = |name: &str| name.starts_with("zk-image-trial");
-        store.objects.retain(|key, _| !is_trial(&key.2));
+    let is_search = |request: &&str| request.starts_with("create pods/zk-image-trial");
+    let creation = undisturbed.api.log().lines().position(|it| is_search(&it));
+    let has_finished = ApiFault::Meanwhile(|store| {
+        let is_its = |name: &str| name.starts_with("zk-image-trial") || name == "zk-backup";
+        store.objects.retain(|key, _| !is_its(&key.2));
     });
-    world
-        .api
-        .fault(Trigger::At(creation.unwrap() + 2), displace);
-    assert_says(
-        apply(&world, backup, "").await.failed(),
-        "--from s3://b/zk/",
-    );
+    let was_killed = ApiFault::Meanwhile(|store| {
+        for (_, pod) in store.objects.iter_mut().filter(|it| it.0.0 == "pods") {
+            pod["metadata"]["deletionTimestamp"] = json!("2027-01-01T00:00:00Z");
+        }
+    });
+    for (other_run, accounts) in [(has_finished, 2), (was_killed, 1)] {
+        let world = with_backup();
+        world
+            .api
+            .fault(Trigger::At(creation.unwrap() + 2), other_run);
+        let refused = apply(&world, backup, "").await;
+        assert_says(refused.failed(), "--from s3://b/zk/");
+        let log = world.api.log();
+        assert_eq!(log.lines().filter(is_search).count(), 2, "{log}");
+        let applied = log.matches("patch serviceaccounts/zk-backup").count();
+        assert_eq!(applied, accounts, "{log}");
+    }
 }
