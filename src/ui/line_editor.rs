@@ -200,11 +200,10 @@ impl Completer for Helper {
 impl rustyline::hint::Hinter for Helper {
     type Hint = String;
 
-    /// The editor calls this after every key.
+    /// The editor calls this after every key. A line that is erased begins again.
     fn hint(&self, line: &str, _: usize, _: &rustyline::Context<'_>) -> Option<String> {
-        if !line.is_empty() && self.first_key.get().is_none() {
-            self.first_key.set(Some(Instant::now()));
-        }
+        let first_key = self.first_key.get().unwrap_or_else(Instant::now);
+        self.first_key.set((!line.is_empty()).then_some(first_key));
         None
     }
 }
