@@ -61,7 +61,7 @@ pub(crate) async fn create(
     let failed = |why: ChrootError| {
         let hint = match why {
             ChrootError::Denied { .. } => Text::from(
-                "add --login with a user whom that ACL allows, or create it with `znode create --superuser`",
+                "use --login with a user whom that ACL allows, or create it with `znode create --superuser`",
             ),
             ChrootError::NotInheritable(_) => command!(
                 "kubectl zk znode create {} {} -p --acl ACL",

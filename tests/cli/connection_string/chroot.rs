@@ -60,7 +60,7 @@ async fn a_node_that_exists_where_none_may_be_made() {
     --- stdout
     --- stderr
     error: cannot create the znode /a/b: the ACL of /a does not let everyone create znodes (NoAuth)
-    hint: add --login with a user whom that ACL allows, or create it with `znode create --superuser`
+    hint: use --login with a user whom that ACL allows, or create it with `znode create --superuser`
     ");
 }
 

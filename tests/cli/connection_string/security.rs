@@ -572,7 +572,7 @@ async fn the_chroot_is_created_with_the_login() {
     insta::assert_snapshot!(transcript(&world, &["--chroot /app/a --create-chroot --login app"]).await, @r"
     $ --chroot /app/a --create-chroot --login app
     error: cannot create the znode /app/a: the ACL of /app does not let user app create znodes (NoAuth)
-    hint: add --login with a user whom that ACL allows, or create it with `znode create --superuser`
+    hint: use --login with a user whom that ACL allows, or create it with `znode create --superuser`
     ");
 }
 
