@@ -300,7 +300,8 @@ pub(crate) async fn run(context: &Context<'_>, args: ZnodeArgs) -> Result<Exit, 
     {
         let text = "-v is the expected version in zkCli, but the log level in kubectl";
         return Err(Error::new(Kind::Usage, text).hint(format!(
-            "use --version {level} to change one znode only at that version, or --v {level} for the log level"
+            "use --version {level} to change one znode only at that version, or --v \
+             {level} for the log level"
         )));
     }
     let (name, flags) = command.session();
