@@ -7,6 +7,8 @@ use serde_json::json;
 use crate::clone::original;
 use crate::closed_by_default::assert_says;
 use crate::fake::World;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::security::created_unprotected;
 
@@ -125,6 +127,19 @@ async fn a_missing_permission_does_not_leave_an_ensemble_open() {
         requested.api.deny(&permission);
         requested.zk("create zk --allow-from kafka").await.failed();
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_outage_of_the_api_server_is_no_critical_preflight_result() {
+    let (world, outage) = (
+        World::default(),
+        ApiFault::Status(503, "ServiceUnavailable"),
+    );
+    world
+        .api
+        .fault(Trigger::Always("list networkpolicies"), outage);
+    let checked = world.zk("check zk --pre --exit-code").await;
+    assert!(!checked.failed().stdout.contains("critical"), "{checked}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -84,6 +84,7 @@ pub(crate) async fn run_checks(
     let policy = Box::pin(with_policy_mode(context, desired.clone(), omitted.policy)).await;
     let (desired, refusal) = match policy {
         Ok(desired) => (desired, None),
+        Err(error) if error.kind != Kind::Refused && error.lacks.is_none() => return Err(error),
         Err(error) => {
             let with_policy = Ensemble {
                 network_policy: true,
