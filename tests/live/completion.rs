@@ -58,9 +58,9 @@ pub(crate) fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
 const SITUATIONS: &[(&str, &str)] = &[
     (
         "",
-        "create apply status check exec znode logs top monitoring report export backup scale restart update diff replace repair restore clone adopt tls user delete connection-string rbac version completion options :4",
+        "create apply status check exec znode shell logs top monitoring history report export backup scale restart update diff replace repair restore clone adopt tls user delete connection-string port-forward rbac version completion options :4",
     ),
-    ("s", "status scale :4"),
+    ("s", "status shell scale :4"),
     ("sta", "status :4"),
     ("x", ":4"),
     ("help re", "report restart replace repair restore :4"),
