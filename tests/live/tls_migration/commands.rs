@@ -23,7 +23,7 @@ const FLAGS: [&str; 3] = ["--yes", "--timeout=15m", "--probe-timeout=20s"];
 const CERTIFICATE_STEPS: [&str; 4] = ["create a ", "make ", "issue ", "retire "];
 
 /// The same for the steps of a pass, which have no number when only one remains.
-const UPDATE_STEPS: [&str; 5] = ["save ", "apply ", "restart ", "reconfigure:", "commit "];
+const UPDATE_STEPS: [&str; 5] = ["save ", "apply ", "restart ", "reconfigure:", "check that "];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kills {
