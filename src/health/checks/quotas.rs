@@ -81,7 +81,7 @@ pub(crate) fn raise_command(seen: &Observed, quota: &HardLimit, needed: u64) -> 
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let has_superuser = seen.is_managed() || pods.any(|it| it.security.ensemble.is_some());
     command!(
-        "kubectl zk znode quota set {} {} {} {} --hard",
+        "kubectl zk znode quota set {} {} {} {}",
         seen.name,
         quota.path.as_str(),
         flag,
@@ -120,7 +120,7 @@ mod tests {
         assert_eq!([with(79, 100), with(0, 0)], ["", ""]);
         assert_eq!(
             with(80, 100),
-            "filling-quota: /a b holds 80 bytes, and its hard quota is 100: the servers will refuse writes beyond it [kubectl zk znode quota set zk '/a b' --bytes 160 --hard --superuser -n default]"
+            "filling-quota: /a b holds 80 bytes, and its hard quota is 100: the servers will refuse writes beyond it [kubectl zk znode quota set zk '/a b' --bytes 160 --superuser -n default]"
         );
         for full in [with(100, 100), with(1, 0)] {
             assert!(full.contains("refuse to add more"), "{full}");

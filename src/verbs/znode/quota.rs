@@ -1,10 +1,12 @@
-//! `znode quota`: prints, sets and removes quotas, and warns of those that have no effect.
+//! `znode quota`: prints, sets and removes quotas, and refuses a hard limit that would have no effect.
 //! `znode::workflow::quotas` reads and writes them.
 
 use crate::cluster::server::admin_report::access_settings;
 use crate::engine::plan_output::print_view;
 use crate::ensemble::settings::servers::CONFIG;
 use crate::error::Error;
+use crate::error::Kind;
+use crate::text::Text;
 use crate::text::text;
 use crate::verbs::znode::args::PathArgs;
 use crate::verbs::znode::args::SetQuotaArgs;
@@ -35,7 +37,8 @@ pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &SubtreeArgs) -> Res
         ));
         return Ok(());
     }
-    let enforced = check_enforcement(client).await?;
+    let enforced = is_enforced(client).await?;
+    warn_unless_enforced(client, enforced).await;
     print_view(
         client.context,
         &args.output,
@@ -43,33 +46,36 @@ pub(super) async fn get(client: &mut ZnodeClient<'_>, args: &SubtreeArgs) -> Res
     )
 }
 
-/// Returns whether the server enforces quotas, and warns unless it does.
-async fn check_enforcement(client: &mut ZnodeClient<'_>) -> Result<Option<bool>, Error> {
-    let enforced = client
-        .ask_admin_server(async |it| access_settings(it).await)
-        .await?
-        .map(|it| it.enforces_quotas);
-    let context = client.context;
+const UNENFORCED: &str = "the servers do not enforce quotas, because they lack enforceQuota=true";
+
+async fn is_enforced(client: &mut ZnodeClient<'_>) -> Result<Option<bool>, Error> {
+    let settings = client.ask_admin_server(async |it| access_settings(it).await);
+    Ok(settings.await?.map(|it| it.enforces_quotas))
+}
+
+async fn enforcement_hint(client: &ZnodeClient<'_>) -> Option<Text> {
+    if client.seen.is_third_party() {
+        return None;
+    }
+    let (name, enforce) = (&client.seen.name, CONFIG.set_entry("enforceQuota", true));
+    let update = client.context.look_up_advice(name, &enforce).await;
+    Some(text!("to enforce them, with a rolling restart: {}", update))
+}
+
+async fn warn_unless_enforced(client: &ZnodeClient<'_>, enforced: Option<bool>) {
+    let ui = client.context.ui;
     match enforced {
         Some(true) => {}
         Some(false) => {
-            context
-                .ui
-                .warning("the servers do not enforce quotas, because they lack enforceQuota=true");
-            if !client.seen.is_third_party() {
-                let enforce = CONFIG.set_entry("enforceQuota", true);
-                let update = context.look_up_advice(&client.seen.name, &enforce).await;
-                context.ui.hint(&text!(
-                    "to enforce them, with a rolling restart: {}",
-                    update
-                ));
+            ui.warning(UNENFORCED);
+            if let Some(hint) = enforcement_hint(client).await {
+                ui.hint(&hint);
             }
         }
-        None => context.ui.warning(
+        None => ui.warning(
             "it is unknown whether the servers enforce quotas; they need enforceQuota=true",
         ),
     }
-    Ok(enforced)
 }
 
 pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetQuotaArgs) -> Result<(), Error> {
@@ -79,6 +85,12 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetQuotaArgs) -> Re
         bytes: args.bytes,
         is_hard: args.hard,
     };
+    let enforced = is_enforced(client).await?;
+    if args.hard == Some(true) && enforced == Some(false) {
+        let error = Error::new(Kind::Refused, format!("no quota was set: {UNENFORCED}"));
+        let hint = enforcement_hint(client).await;
+        return Err(hint.into_iter().fold(error, Error::hint));
+    }
     quotas::set(client, path, change).await?;
     report(client, &format!("quota of {path} set"))?;
     let usage = quotas::usage(client, path).await?;
@@ -98,7 +110,8 @@ pub(super) async fn set(client: &mut ZnodeClient<'_>, args: &SetQuotaArgs) -> Re
             "any client can change this quota, because it was not set with {flags}"
         ));
     }
-    check_enforcement(client).await.map(drop)
+    warn_unless_enforced(client, enforced).await;
+    Ok(())
 }
 
 pub(super) async fn rm(client: &mut ZnodeClient<'_>, args: &PathArgs) -> Result<(), Error> {

@@ -46,6 +46,19 @@ fn a_quota_is_set_changed_and_removed() {
 }
 
 #[test]
+fn a_hard_limit_that_the_servers_would_ignore_is_refused() {
+    let zk = Fixture::new(&["/a"]);
+    zk.properties(&[]);
+    let before = zk.paths();
+    insta::assert_snapshot!(zk.transcript(&["quota set zk /a --count 5 --hard"]), @"
+    $ quota set zk /a --count 5 --hard (exit 1)
+    error: no quota was set: the servers do not enforce quotas, because they lack enforceQuota=true
+    hint: to enforce them, with a rolling restart: kubectl zk update zk --config enforceQuota=true -n default
+    ");
+    assert_eq!(zk.paths(), before);
+}
+
+#[test]
 fn a_hard_limit_stays_hard() {
     let zk = with_quota("--count 5 --hard");
     for (flags, shown) in [

@@ -7,28 +7,29 @@ use crate::znode::fixture::Fixture;
 use crate::znode::java_client::OPEN;
 use crate::znode::java_client::encode;
 
+const HARD_LIMIT: &str = "quota set zk /limited --count 2 --hard --superuser";
+
 /// Sets a quota that the server ignores, and returns the hinted command that changes that.
 pub(super) fn verify_unenforced(test: &Fixture<'_>) -> String {
     let java = &test.java;
     java.create("/limited", "12345");
     java.create("/limited/a", "678");
-    let set = test
-        .run("quota set zk /limited --count 2 --hard --superuser")
+    let refused = test.fails(HARD_LIMIT, "do not enforce quotas");
+    test.run("quota set zk /limited --bytes 10 --superuser")
         .exits_with(0)
         .stderr_contains("do not enforce quotas");
-    test.run("quota set zk /limited --bytes 10 --superuser")
-        .ok();
     java.create("/limited/b", "");
-    assert_eq!(
-        java.ask(&["quota", "/limited"]),
-        "soft -1/10 hard 2/-1 used 3/8"
-    );
     test.fails("quota set zk /limited/a --count 1", "cannot be nested");
-    set.hinted().remove(0)
+    refused.hinted().remove(0)
 }
 
 pub(super) fn verify_enforced(test: &Fixture<'_>) {
     let java = &test.java;
+    test.run(HARD_LIMIT).exits_with(0);
+    assert_eq!(
+        java.ask(&["quota", "/limited"]),
+        "soft -1/10 hard 2/-1 used 3/8"
+    );
     let view = test.json("znode-quota-list", "quota get zk");
     let expected = json!([{"path": "/limited",
         "count": {"used": 3, "softLimit": null, "hardLimit": 2},
