@@ -107,19 +107,24 @@ async fn with_default_policy(
         Ok(_) => return Ok(ensemble),
     }
     let work = async {
-        let ingress = require_ingress(context, &ensemble).await?;
+        let (_, ingress) = current_policies(cluster, &ensemble).await?;
+        if let Some(refusal) = refusal(&ensemble, &ingress) {
+            return Ok(Err(refusal));
+        }
         let desired = with_mode(ensemble.clone(), &ingress, alone);
         match admit_policy(cluster, manifest::build(&desired).network_policy).await {
             Ok(()) => warn(context, &desired, &ingress).await,
             // The caller reports a missing or terminating namespace.
             Err(fault) if fault.is_not_found() || fault.is_namespace_terminating() => {}
-            Err(fault) => return Err(fault.into()),
+            Err(fault) => return Err(fault),
         }
-        Ok(desired)
+        Ok(Ok(desired))
     };
-    let error: Error = match work.await {
-        Ok(desired) => return Ok(desired),
-        Err(error) => error,
+    let error = match work.await {
+        Ok(Ok(desired)) => return Ok(desired),
+        Ok(Err(refusal)) => refusal,
+        Err(fault) if fault.is_transient() => return Err(fault.into()),
+        Err(fault) => fault.into(),
     };
     if Box::pin(is_excused(context, &ensemble)).await {
         return Ok(ensemble);
@@ -147,25 +152,22 @@ async fn is_excused(context: &Context<'_>, ensemble: &Ensemble) -> bool {
 
 async fn require_ingress(context: &Context<'_>, ensemble: &Ensemble) -> Result<Ingress, Error> {
     let (_, ingress) = current_policies(context.cluster, ensemble).await?;
-    match obstacle(ensemble, &ingress) {
-        Some(why) => Err(
-            Error::new(Kind::Refused, format!("cannot add a NetworkPolicy: {why}"))
-                .hint(command!("kubectl describe networkpolicy")),
-        ),
-        None => Ok(ingress),
-    }
+    refusal(ensemble, &ingress).map_or(Ok(ingress), Err)
 }
 
-fn obstacle(ensemble: &Ensemble, ingress: &Ingress) -> Option<String> {
-    if ingress.is_name_taken {
-        return Some(format!(
+fn refusal(ensemble: &Ensemble, ingress: &Ingress) -> Option<Error> {
+    let why = if ingress.is_name_taken {
+        format!(
             "NetworkPolicy {} exists and does not belong to the ensemble",
             ensemble.name
-        ));
-    }
-    ingress
-        .is_uneven
-        .then(|| "other policies select only some of the servers".to_owned())
+        )
+    } else if ingress.is_uneven {
+        "other policies select only some of the servers".to_owned()
+    } else {
+        return None;
+    };
+    let error = Error::new(Kind::Refused, format!("cannot add a NetworkPolicy: {why}"));
+    Some(error.hint(command!("kubectl describe networkpolicy")))
 }
 
 /// `alone` is the mode for pods that no other policy selects.

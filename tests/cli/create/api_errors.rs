@@ -58,6 +58,16 @@ async fn a_failed_list_of_volumes_stops_create_unless_it_is_forbidden_missing_or
     }
 }
 
+#[tokio::test(start_paused = true)]
+async fn an_outage_is_no_reason_to_go_without_a_network_policy() {
+    let list = Trigger::Always("list networkpolicies");
+    let (_, outcome) = created(list, ApiFault::Status(503, "ServiceUnavailable")).await;
+    assert!(
+        !outcome.failed().stderr.contains("--network-policy"),
+        "{outcome}"
+    );
+}
+
 /// If existing objects cannot be read, nothing is created.
 #[tokio::test(start_paused = true)]
 async fn without_having_looked_nothing_is_made() {
