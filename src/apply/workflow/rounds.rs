@@ -86,6 +86,7 @@ pub(crate) async fn run(
         consented: None,
         forcible: Vec::new(),
         held: None,
+        foreign_path: None,
         health: None,
         began: Instant::now(),
     };
@@ -151,6 +152,8 @@ struct Run<'a> {
     forcible: Vec<String>,
     /// The failure to report after the upkeep.
     held: Option<Error>,
+    /// The failure to report once all else is applied and healthy.
+    foreign_path: Option<Error>,
     /// The observation for the final health check, if this round has found nothing to change.
     health: Option<Observed>,
     began: Instant,
@@ -192,7 +195,9 @@ impl Run<'_> {
         if let Some(held) = self.held.take() {
             return Err(health.err().filter(is_stopped).unwrap_or(held));
         }
-        outcome::record_success(self.context, self.flags, &health?, !self.done.is_empty()).await;
+        let seen = health?;
+        self.foreign_path.take().map_or(Ok(()), Err)?;
+        outcome::record_success(self.context, self.flags, &seen, !self.done.is_empty()).await;
         Ok(())
     }
 
@@ -378,8 +383,9 @@ impl Run<'_> {
     }
 
     /// Repairs, checks and acts. Returns whether the run is over.
-    async fn proceed(&mut self, survey: Survey, mode: Mode) -> Result<bool, Error> {
+    async fn proceed(&mut self, mut survey: Survey, mode: Mode) -> Result<bool, Error> {
         let flags = self.flags;
+        self.foreign_path = survey.foreign_path.take();
         // Nobody is asked, so a refused file does not keep the missing objects away.
         if flags.is_unattended() && !flags.is_dry_run() && Box::pin(self.repair(&survey)).await? {
             return Ok(false);
@@ -404,7 +410,7 @@ impl Run<'_> {
                 );
             }
             self.done = survey.changes(self.naming);
-            return Ok(true);
+            return self.foreign_path.take().map_or(Ok(true), Err);
         }
         if Box::pin(self.repair(&survey)).await? {
             return Ok(false);

@@ -81,6 +81,8 @@ pub(crate) struct Survey {
     pub(crate) stages: Vec<Stage>,
     pub(super) users: Vec<Change>,
     pub(super) shares: Shares,
+    /// The error for a declared path that exists, and does not belong to its user.
+    pub(crate) foreign_path: Option<Error>,
     pub(super) certificates: Vec<Change>,
     pub(super) schedule: ScheduleChanges,
     pub(super) monitoring: Vec<Change>,
@@ -185,7 +187,7 @@ impl Survey {
         record.history.held = held.fields.keys().cloned().collect();
         let is_applied = stored.is_some_and(|it| it.file == record.file && it.pending.is_none());
         check_new_settings(current.as_ref(), &declaration.ensemble)?;
-        let (desired, (users, mut weakenings, shares), certificates, schedule, mut monitoring) = try_join!(
+        let (desired, user_changes, certificates, schedule, mut monitoring) = try_join!(
             Box::pin(users::intent(context, observed, &declaration)),
             Box::pin(users::changes(
                 context,
@@ -211,6 +213,7 @@ impl Survey {
             Box::pin(monitoring::changes(context, observed, &declaration, stored)),
         )?;
         record.history.keeps_backups = schedule.is_kept;
+        let mut weakenings = user_changes.revivals;
         weakenings.extend(backup_risk(&schedule, &file.spec));
         // The alerts of a newer plugin are no difference from the file. Its first run writes them.
         if is_applied && record.history.last_success.is_none() {
@@ -241,8 +244,9 @@ impl Survey {
             has_unused_claims,
             weakenings,
             stages,
-            users,
-            shares,
+            users: user_changes.users,
+            shares: user_changes.shares,
+            foreign_path: user_changes.foreign_path,
             certificates,
             schedule,
             monitoring,

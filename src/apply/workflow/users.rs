@@ -59,16 +59,27 @@ use crate::security::run_declared;
 use crate::text::text;
 use crate::workflow::credentials::user_paths;
 use crate::workflow::credentials::user_paths::PathAcls;
+use crate::zookeeper::message::stat_and_acl::Acl;
 
-/// Returns the users to create, to give a path to, and to delete, and the credentials that this would
-/// revive. Changes nothing. `is_applied` is whether this file has been applied in full.
+/// What separates the users from their declaration.
+pub(crate) struct UserChanges {
+    /// The users to create, to give a path to, and to delete.
+    pub(crate) users: Vec<Change>,
+    /// The credentials that this would revive.
+    pub(crate) revivals: Vec<Risk>,
+    pub(crate) shares: Shares,
+    /// The error for the first declared path that its user cannot get.
+    pub(crate) foreign_path: Option<Error>,
+}
+
+/// Changes nothing. `is_applied` is whether this file has been applied in full.
 pub(crate) async fn changes(
     context: &Context<'_>,
     seen: Option<&Observed>,
     declaration: &Declaration,
     is_applied: bool,
     is_repeated: bool,
-) -> Result<(Vec<Change>, Vec<Risk>, Shares), Error> {
+) -> Result<UserChanges, Error> {
     let roster = Roster::read(context, seen, declaration).await?;
     // The file may have the very change that makes the servers reachable.
     let acls = roster.read_acls(context).await;
@@ -145,7 +156,12 @@ pub(crate) async fn changes(
         }
     };
     let revivals = roster.revivals(context, &goals, &acls, knows_acls).await?;
-    Ok((users.into_iter().map(change).collect(), revivals, shares))
+    Ok(UserChanges {
+        users: users.into_iter().map(change).collect(),
+        revivals,
+        shares,
+        foreign_path: roster.foreign_path(&acls),
+    })
 }
 
 /// Returns the declared ensemble with the SASL users that its servers must load. Changes nothing.
@@ -609,6 +625,29 @@ impl<'a> Roster<'a> {
         Ok(all)
     }
 
+    /// `shared_paths` adds the user to such a path.
+    fn belongs_to_another_user(&self, user: &str, acl: &[Acl]) -> bool {
+        let has_owner = |it| user_paths::owner(it, &self.listed).is_some();
+        !user_paths::has_entry(acl, user) && acl.iter().any(has_owner)
+    }
+
+    /// The user's own client may have created the znode first, or replaced its ACL. That must not
+    /// keep certificates from being renewed, so the run fails only at its end.
+    fn is_foreign(&self, user: &str, acl: &[Acl]) -> bool {
+        self.secret(user).is_some()
+            && !user_paths::has_entry(acl, user)
+            && !self.belongs_to_another_user(user, acl)
+    }
+
+    fn foreign_path(&self, acls: &PathAcls) -> Option<Error> {
+        let ensemble = &self.declaration.ensemble;
+        declared_grants(self.declaration).iter().find_map(|grant| {
+            let (path, acl) = acls.get_key_value(grant.path()?)?;
+            self.is_foreign(&grant.user, acl)
+                .then(|| user_paths::ungranted_path_error(ensemble, &grant.user, path))
+        })
+    }
+
     async fn is_due(
         &self,
         context: &Context<'_>,
@@ -616,25 +655,14 @@ impl<'a> Roster<'a> {
         acls: &PathAcls,
     ) -> Result<bool, Error> {
         let (user, ensemble) = (grant.user.as_str(), &self.declaration.ensemble);
-        let existing = grant.path().and_then(|it| acls.get_key_value(it));
-        let Some((seen, (path, acl))) = self.seen.zip(existing) else {
+        let existing = grant.path().and_then(|it| acls.get(it));
+        let Some((seen, acl)) = self.seen.zip(existing) else {
             return Ok(true);
         };
         if self.exists(user) && user_paths::is_granted(acl, user, ensemble) {
             return Ok(false);
         }
-        // `shared_paths` adds the user to the path of another.
-        if !user_paths::has_entry(acl, user)
-            && acl
-                .iter()
-                .any(|it| user_paths::owner(it, &self.listed).is_some())
-        {
-            return Ok(false);
-        }
-        // The user's own client may have created the znode first, or replaced its ACL. That must
-        // not keep certificates from being renewed.
-        if self.secret(user).is_some() && !user_paths::has_entry(acl, user) {
-            user_paths::warn_of_foreign(context, ensemble, user, path);
+        if self.belongs_to_another_user(user, acl) || self.is_foreign(user, acl) {
             return Ok(false);
         }
         let known = self

@@ -129,7 +129,7 @@ async fn reverting_the_file_keeps_a_user_whose_deletion_failed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_acl_that_the_application_has_set_is_kept_with_a_warning() {
+async fn an_acl_that_the_application_has_set_is_kept_and_fails_the_run() {
     let spec = format!("tls: both, sasl: true, {APP}");
     let world = applied(&spec).await;
     let granted = acl(&world, "/app");
@@ -138,7 +138,7 @@ async fn an_acl_that_the_application_has_set_is_kept_with_a_warning() {
         .tree(|tree| tree.protect("/app", "world:anyone:rwcda"));
     let outcome = apply(&world, &spec, "--yes").await;
     assert_eq!(acl(&world, "/app"), "world:anyone:rwcda");
-    follow_hint(&world, &outcome.succeeded().stderr).await;
+    follow_hint(&world, &outcome.failed().stderr).await;
     assert_eq!(acl(&world, "/app"), granted);
 }
 
@@ -227,6 +227,23 @@ async fn a_path_that_would_lock_clients_out_is_refused() {
         .tree(|tree| tree.protect("/app", "digest:app:other:rwcda"));
     follow_hint(&world, &refused(&world, APP, "would be locked out").await).await;
     apply(&world, APP, "--yes").await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_path_that_stays_open_fails_the_run_after_the_rest_is_applied() {
+    let world = applied("users: [{name: app}]").await;
+    world.servers.tree(|tree| tree.add(["/app"]));
+    let spec = "users: [{name: app, paths: [/app]}, {name: b, paths: [/b]}]";
+    apply(&world, spec, "--dry-run").await.failed();
+    let outcome = apply(&world, spec, "--yes").await;
+    let said = &outcome.failed().stderr;
+    assert!(said.contains("does not belong to user app"), "{said}");
+    assert_eq!(acl(&world, "/app"), "world:anyone:rwcda");
+    assert!(acl(&world, "/b").starts_with("digest:b:"));
+    follow_hint(&world, said.split_once("to give it").unwrap().1).await;
+    // This run records that the failure is over.
+    apply(&world, spec, "--yes").await.succeeded();
+    assert_settled(&world, spec).await;
 }
 
 #[tokio::test(start_paused = true)]
