@@ -120,14 +120,19 @@ async fn with_default_policy(
         }
         Ok(Ok(desired))
     };
-    let error = match work.await {
+    let (error, may_pass) = match work.await {
         Ok(Ok(desired)) => return Ok(desired),
-        Ok(Err(refusal)) => refusal,
-        Err(fault) if fault.is_transient() => return Err(fault.into()),
-        Err(fault) => fault.into(),
+        Ok(Err(refusal)) => (refusal, false),
+        Err(fault) => {
+            let may_pass = fault.is_transient();
+            (fault.into(), may_pass)
+        }
     };
     if Box::pin(is_excused(context, &ensemble)).await {
         return Ok(ensemble);
+    }
+    if may_pass {
+        return Err(error);
     }
     Err(error.hint(text!(
         "to go without a NetworkPolicy, so that every pod can connect, use {}",
