@@ -203,9 +203,6 @@ async fn diff_file(
         Mode::default(),
     )
     .await?;
-    if let Some(error) = &survey.foreign_path {
-        context.ui.warning(&text!("apply will fail: {}", error));
-    }
     let mut intent = survey
         .origin()
         .changes(&survey.declaration.ensemble, naming);

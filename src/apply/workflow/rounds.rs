@@ -86,7 +86,7 @@ pub(crate) async fn run(
         consented: None,
         forcible: Vec::new(),
         held: None,
-        foreign_path: None,
+        foreign_paths: None,
         health: None,
         began: Instant::now(),
     };
@@ -153,7 +153,7 @@ struct Run<'a> {
     /// The failure to report after the upkeep.
     held: Option<Error>,
     /// The failure to report once all else is applied and healthy.
-    foreign_path: Option<Error>,
+    foreign_paths: Option<Error>,
     /// The observation for the final health check, if this round has found nothing to change.
     health: Option<Observed>,
     began: Instant,
@@ -195,10 +195,9 @@ impl Run<'_> {
         if let Some(held) = self.held.take() {
             return Err(health.err().filter(is_stopped).unwrap_or(held));
         }
-        let seen = health?;
-        self.foreign_path.take().map_or(Ok(()), Err)?;
-        outcome::record_success(self.context, self.flags, &seen, !self.done.is_empty()).await;
-        Ok(())
+        // The record also tells `update` that the chart has this version, so it precedes the failure.
+        outcome::record_success(self.context, self.flags, &health?, !self.done.is_empty()).await;
+        self.foreign_paths.take().map_or(Ok(()), Err)
     }
 
     /// Returns whether another round follows a failure, to try again or to revert. A run that has
@@ -385,7 +384,7 @@ impl Run<'_> {
     /// Repairs, checks and acts. Returns whether the run is over.
     async fn proceed(&mut self, mut survey: Survey, mode: Mode) -> Result<bool, Error> {
         let flags = self.flags;
-        self.foreign_path = survey.foreign_path.take();
+        self.foreign_paths = survey.foreign_paths.take();
         // Nobody is asked, so a refused file does not keep the missing objects away.
         if flags.is_unattended() && !flags.is_dry_run() && Box::pin(self.repair(&survey)).await? {
             return Ok(false);
@@ -410,7 +409,7 @@ impl Run<'_> {
                 );
             }
             self.done = survey.changes(self.naming);
-            return self.foreign_path.take().map_or(Ok(true), Err);
+            return Ok(true);
         }
         if Box::pin(self.repair(&survey)).await? {
             return Ok(false);

@@ -81,8 +81,8 @@ pub(crate) struct Survey {
     pub(crate) stages: Vec<Stage>,
     pub(super) users: Vec<Change>,
     pub(super) shares: Shares,
-    /// The error for a declared path that exists, and does not belong to its user.
-    pub(crate) foreign_path: Option<Error>,
+    /// The error for the declared paths that exist, and do not belong to their users.
+    pub(super) foreign_paths: Option<Error>,
     pub(super) certificates: Vec<Change>,
     pub(super) schedule: ScheduleChanges,
     pub(super) monitoring: Vec<Change>,
@@ -246,7 +246,7 @@ impl Survey {
             stages,
             users: user_changes.users,
             shares: user_changes.shares,
-            foreign_path: user_changes.foreign_path,
+            foreign_paths: user_changes.foreign_paths,
             certificates,
             schedule,
             monitoring,

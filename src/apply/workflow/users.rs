@@ -59,7 +59,6 @@ use crate::security::run_declared;
 use crate::text::text;
 use crate::workflow::credentials::user_paths;
 use crate::workflow::credentials::user_paths::PathAcls;
-use crate::zookeeper::message::stat_and_acl::Acl;
 
 /// What separates the users from their declaration.
 pub(crate) struct UserChanges {
@@ -68,8 +67,8 @@ pub(crate) struct UserChanges {
     /// The credentials that this would revive.
     pub(crate) revivals: Vec<Risk>,
     pub(crate) shares: Shares,
-    /// The error for the first declared path that its user cannot get.
-    pub(crate) foreign_path: Option<Error>,
+    /// The error for the declared paths that their users cannot get.
+    pub(crate) foreign_paths: Option<Error>,
 }
 
 /// Changes nothing. `is_applied` is whether this file has been applied in full.
@@ -160,7 +159,7 @@ pub(crate) async fn changes(
         users: users.into_iter().map(change).collect(),
         revivals,
         shares,
-        foreign_path: roster.foreign_path(&acls),
+        foreign_paths: roster.foreign_paths(&acls),
     })
 }
 
@@ -191,7 +190,8 @@ pub(crate) async fn prepare(
     Ok(roster.intent())
 }
 
-/// Completes the changes, once the servers run the intent that `prepare` returned.
+/// Completes the changes, once the servers run the intent that `prepare` returned. Returns the error
+/// for the declared paths that their users did not get.
 pub(crate) async fn apply(
     context: &Context<'_>,
     declaration: &Declaration,
@@ -199,10 +199,7 @@ pub(crate) async fn apply(
     allowed: &[Risk],
     shares: &Shares,
     timeout: Duration,
-) -> Result<(), Error> {
-    if changes.is_empty() {
-        return Ok(());
-    }
+) -> Result<Option<Error>, Error> {
     let seen = require_managed(context, &declaration.ensemble.name, "manage the users of").await?;
     let roster = Roster::read(context, Some(&seen), declaration).await?;
     let is_planned = |action, user: &str| {
@@ -260,7 +257,7 @@ pub(crate) async fn apply(
             Box::pin(share.apply(context, &seen, &declaration.ensemble)).await?;
         }
     }
-    Ok(())
+    Ok(roster.foreign_paths(&acls))
 }
 
 /// Returns the users that exist, and those that were deleted and do not.
@@ -625,27 +622,25 @@ impl<'a> Roster<'a> {
         Ok(all)
     }
 
-    /// `shared_paths` adds the user to such a path.
-    fn belongs_to_another_user(&self, user: &str, acl: &[Acl]) -> bool {
-        let has_owner = |it| user_paths::owner(it, &self.listed).is_some();
-        !user_paths::has_entry(acl, user) && acl.iter().any(has_owner)
-    }
-
-    /// The user's own client may have created the znode first, or replaced its ACL. That must not
-    /// keep certificates from being renewed, so the run fails only at its end.
-    fn is_foreign(&self, user: &str, acl: &[Acl]) -> bool {
-        self.secret(user).is_some()
-            && !user_paths::has_entry(acl, user)
-            && !self.belongs_to_another_user(user, acl)
-    }
-
-    fn foreign_path(&self, acls: &PathAcls) -> Option<Error> {
-        let ensemble = &self.declaration.ensemble;
-        declared_grants(self.declaration).iter().find_map(|grant| {
-            let (path, acl) = acls.get_key_value(grant.path()?)?;
-            self.is_foreign(&grant.user, acl)
-                .then(|| user_paths::ungranted_path_error(ensemble, &grant.user, path))
-        })
+    /// Returns the error for the declared paths that neither their user nor another one has.
+    fn foreign_paths(&self, acls: &PathAcls) -> Option<Error> {
+        let declared = self.declaration.users.keys().cloned();
+        let users: BTreeSet<String> = declared.chain(self.listed.iter().cloned()).collect();
+        let lacking: Vec<String> = declared_grants(self.declaration)
+            .iter()
+            .filter_map(|grant| {
+                let (user, (path, acl)) = (&grant.user, acls.get_key_value(grant.path()?)?);
+                let is_owned = acl.iter().any(|it| user_paths::owner(it, &users).is_some());
+                (!is_owned && !user_paths::has_entry(acl, user))
+                    .then(|| format!("{path:?} does not belong to user {user}"))
+            })
+            .collect();
+        let text = format!(
+            "the rest of the file is applied, but {}",
+            lacking.join(", and ")
+        );
+        let hint = "run the commands that the warnings name, or remove those paths from the file";
+        (!lacking.is_empty()).then(|| Error::new(Kind::Refused, text).hint(hint))
     }
 
     async fn is_due(
@@ -655,14 +650,25 @@ impl<'a> Roster<'a> {
         acls: &PathAcls,
     ) -> Result<bool, Error> {
         let (user, ensemble) = (grant.user.as_str(), &self.declaration.ensemble);
-        let existing = grant.path().and_then(|it| acls.get(it));
-        let Some((seen, acl)) = self.seen.zip(existing) else {
+        let existing = grant.path().and_then(|it| acls.get_key_value(it));
+        let Some((seen, (path, acl))) = self.seen.zip(existing) else {
             return Ok(true);
         };
         if self.exists(user) && user_paths::is_granted(acl, user, ensemble) {
             return Ok(false);
         }
-        if self.belongs_to_another_user(user, acl) || self.is_foreign(user, acl) {
+        // `shared_paths` adds the user to the path of another.
+        if !user_paths::has_entry(acl, user)
+            && acl
+                .iter()
+                .any(|it| user_paths::owner(it, &self.listed).is_some())
+        {
+            return Ok(false);
+        }
+        // The user's own client may have created the znode first, or replaced its ACL. That must
+        // not keep certificates from being renewed.
+        if self.secret(user).is_some() && !user_paths::has_entry(acl, user) {
+            user_paths::warn_of_foreign(context, ensemble, user, path);
             return Ok(false);
         }
         let known = self

@@ -44,8 +44,8 @@ pub(crate) fn has_entry(acl: &[Acl], user: &str) -> bool {
     acl.iter().any(|it| names_user(it, user))
 }
 
-/// Returns the error for a declared path without an entry for its user, with the command that adds one.
-pub(crate) fn ungranted_path_error(ensemble: &Ensemble, user: &str, path: &str) -> Error {
+/// Warns that a znode without an entry for the user keeps its ACL.
+pub(crate) fn warn_of_foreign(context: &Context<'_>, ensemble: &Ensemble, user: &str, path: &str) {
     let (name, security) = (&ensemble.name, &ensemble.security);
     let mut entries = vec![format!("digest:{user}:x:cdrwa")];
     entries.extend(security.has_sasl().then(|| format!("sasl:{user}:cdrwa")));
@@ -61,7 +61,13 @@ pub(crate) fn ungranted_path_error(ensemble: &Ensemble, user: &str, path: &str) 
         path,
         entries.join(",")
     );
-    foreign_path_error(path, user).hint(text!("to give it to that user alone: {}", command))
+    context.ui.warning(&text!(
+        "{}; apply keeps its ACL, and fails at its end",
+        foreign_path_error(path, user).message
+    ));
+    context
+        .ui
+        .hint(&text!("to give it to that user alone: {}", command));
 }
 
 /// Whether an ACL admits the user with every scheme that the ensemble supports.

@@ -234,16 +234,44 @@ async fn a_path_that_stays_open_fails_the_run_after_the_rest_is_applied() {
     let world = applied("users: [{name: app}]").await;
     world.servers.tree(|tree| tree.add(["/app"]));
     let spec = "users: [{name: app, paths: [/app]}, {name: b, paths: [/b]}]";
-    apply(&world, spec, "--dry-run").await.failed();
+    let plan = apply(&world, spec, "--dry-run").await;
+    assert!(
+        plan.succeeded().stderr.contains("fails at its end"),
+        "{plan}"
+    );
     let outcome = apply(&world, spec, "--yes").await;
     let said = &outcome.failed().stderr;
-    assert!(said.contains("does not belong to user app"), "{said}");
+    assert!(
+        said.contains(r#"is applied, but "/app" does not belong to user app"#),
+        "{said}"
+    );
     assert_eq!(acl(&world, "/app"), "world:anyone:rwcda");
     assert!(acl(&world, "/b").starts_with("digest:b:"));
+    apply(&world, spec, "--yes --scheduled").await.failed();
     follow_hint(&world, said.split_once("to give it").unwrap().1).await;
     // This run records that the failure is over.
     apply(&world, spec, "--yes").await.succeeded();
     assert_settled(&world, spec).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_path_that_is_found_open_only_after_the_plan_fails_the_run() {
+    let world = applied("users: [{name: app}]").await;
+    world.api.reset();
+    let (mut run, mut has_begun) = (Box::pin(apply(&world, APP, "--yes")), false);
+    // A client creates the path once the run has recorded that it begins.
+    let outcome = std::future::poll_fn(|task| {
+        if !has_begun && !world.api.applied_changes().is_empty() {
+            has_begun = true;
+            world.servers.tree(|tree| tree.add(["/app"]));
+        }
+        run.as_mut().poll(task)
+    })
+    .await;
+    assert!(
+        outcome.failed().stderr.contains("is applied, but"),
+        "{outcome}"
+    );
 }
 
 #[tokio::test(start_paused = true)]

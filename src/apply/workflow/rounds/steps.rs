@@ -388,7 +388,10 @@ impl Run<'_> {
     }
 
     async fn change_users(&mut self, survey: &Survey) -> Result<(), Error> {
-        Box::pin(users::apply(
+        if survey.users.is_empty() {
+            return Ok(());
+        }
+        self.foreign_paths = Box::pin(users::apply(
             self.context,
             &survey.declaration,
             &survey.users,
