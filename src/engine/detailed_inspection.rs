@@ -178,6 +178,10 @@ async fn confirmed_metrics(
     mut sample: impl AsyncFnMut() -> Option<LoadSample>,
 ) -> Option<ServerMetrics> {
     let first = sample().await?;
+    // No mean exceeds the maximum, so there is nothing to wait for.
+    if mean_latency::was_never_slow(&first) {
+        return Some(ServerMetrics::new(&first, Some(&first)));
+    }
     tokio::time::sleep(SAMPLE_INTERVAL).await;
     let second = sample().await;
     let metrics = ServerMetrics::new(&first, second.as_ref());
@@ -410,6 +414,22 @@ async fn query_serving<T>(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_server_that_was_never_slow_is_sampled_once() {
+        for (fsync, write, seconds) in [(99.0, 999.0, 0), (100.0, 0.0, 1), (0.0, 1000.0, 1)] {
+            let maxima = [("max_fsynctime", fsync), ("max_updatelatency", write)];
+            let sample = LoadSample {
+                metrics: maxima.map(|(key, it)| (key.to_owned(), it)).into(),
+                ..LoadSample::default()
+            };
+            let start = Instant::now();
+            confirmed_metrics(async || Some(sample.clone()))
+                .await
+                .unwrap();
+            assert_eq!(start.elapsed().as_secs(), seconds, "{maxima:?}");
+        }
+    }
 
     #[tokio::test(start_paused = true)]
     async fn a_high_latency_needs_a_second_window() {

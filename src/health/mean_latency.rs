@@ -3,6 +3,7 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::load_sample::LoadSample;
 use crate::ensemble::observed::server_metrics::Latency;
 use crate::ensemble::observed::server_metrics::ServerMetrics;
 use crate::health::finding::Severity;
@@ -30,6 +31,12 @@ pub(super) fn cases(seen: &Observed, select: Selector, things: &str, limit: u64)
         Some(Case::new(what).about([id]).with_severity(severity))
     };
     latencies(seen, select).filter_map(case).collect()
+}
+
+/// Whether every fsync and every write since the server's start has stayed below its limit.
+pub(crate) fn was_never_slow(sample: &LoadSample) -> bool {
+    let is_below = |key, limit| sample.count(key).is_some_and(|it| it < limit);
+    is_below("max_fsynctime", SLOW_FSYNC_MS) && is_below("max_updatelatency", SLOW_WRITE_MS)
 }
 
 /// Whether a current mean would cause a warning.
