@@ -109,7 +109,7 @@ async fn a_healthy_ensemble() {
       ok        the snapshots and logs between two purges fit on the disks (about 4Mi of 8192Mi: 4 snapshots of 0Mi and 4Mi of logs; limit 80 %)
       ok        no server is near its limit of open files (64 of 20000 on server 2, 0 %; limit 80 %)
       ok        no server has many requests waiting (0 requests; limit 500)
-      unknown   recent writes were fast: servers 1, 2 and 3 did not report it
+      ok        recent writes were fast (too few to measure; limit 1000 ms)
       ok        no server that kept running lost its leader in the last hour
       unknown   no client's address is near its limit of connections: servers 1, 2 and 3 did not report it
       unknown   no digests differ at the same transaction: servers 1, 2 and 3 did not report it
@@ -133,7 +133,7 @@ async fn a_healthy_ensemble() {
       ok        the heap fits into every pod's memory limit
       ok        the data takes less than a third of the heap (about 0Mi of 614Mi; limit 204Mi)
       ok        initLimit leaves a new leader the time for its snapshot (a snapshot takes about 1 s, a start about 1 s and a full sync about 1 s; initLimit allows 20 s)
-      unknown   the disks synced recent writes fast: servers 1, 2 and 3 did not report it
+      ok        the disks synced recent writes fast (too few to measure; limit 100 ms)
       ok        no server's last snapshot is far behind (at most 4 transactions in this epoch; limit 1000000)
       unknown   no session has very many watches or ephemeral znodes: servers 1, 2 and 3 did not report it
       unknown   no session was seen to miss its pings: servers 1, 2 and 3 did not report it
@@ -144,7 +144,7 @@ async fn a_healthy_ensemble() {
       ok        no policy of the ensemble contradicts those of its namespace
       ok        every server has a readiness probe
 
-    92 ok, 2 info, 7 unknown, 6 skipped
+    94 ok, 2 info, 5 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")

@@ -26,7 +26,7 @@ async fn groups_that_passed_take_one_line_each() {
 
     Load and surroundings
 
-    92 ok, 2 info, 7 unknown, 6 skipped; -o wide lists them all
+    94 ok, 2 info, 5 unknown, 6 skipped; -o wide lists them all
     ");
     assert!(!said.stdout.contains("\n  ok "), "{said}");
     let wide = world.zk("check zk -o wide").await;
