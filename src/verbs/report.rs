@@ -224,30 +224,32 @@ impl Report<'_> {
 
     async fn add_responses(&mut self, pods: &[(ServerId, &Pod)]) -> io::Result<()> {
         let dial = self.context.cluster.dial(&self.seen.namespace);
-        let context = self.context;
+        let (context, seen) = (self.context, self.seen);
+        // The end of some responses arrives a second late, so all servers are asked at once.
+        let mut queries = Vec::new();
         for (id, pod) in pods {
-            if let Probe::Forbidden(right) = &self.seen.members[id].probe {
+            if let Probe::Forbidden(right) = &seen.members[id].probe {
                 self.missing.push(right.clone());
                 continue;
             }
-            let asked = WORDS.map(|word| {
+            queries.extend(WORDS.map(|word| {
                 let asker = FourLetterClient {
-                    seen: self.seen,
+                    seen,
                     context,
                     server: Access::new(&*dial, *pod, context.cluster.patience.of(QUERY_TIMEOUT)),
                     id: *id,
                 };
-                async move { (word, asker.query(word).await) }
-            });
-            for (word, answer) in join_all(asked).await {
-                match answer {
-                    Ok(answer) => {
-                        let path = format!("servers/{id}/{}.txt", word.as_str());
-                        self.archive
-                            .text(&path, &String::from_utf8_lossy(&answer))?;
-                    }
-                    Err(error) => self.faults.push(error.message.unscoped()),
+                async move { (id, word, asker.query(word).await) }
+            }));
+        }
+        for (id, word, answer) in join_all(queries).await {
+            match answer {
+                Ok(answer) => {
+                    let path = format!("servers/{id}/{}.txt", word.as_str());
+                    self.archive
+                        .text(&path, &String::from_utf8_lossy(&answer))?;
                 }
+                Err(error) => self.faults.push(error.message.unscoped()),
             }
         }
         Ok(())

@@ -10,6 +10,7 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 
@@ -133,4 +134,18 @@ async fn a_file_that_cannot_be_written() {
     assert_eq!(outcome.exit, Exit::Usage);
     let why = "cannot write /nowhere/zk.tgz: No such file or directory (os error 2)";
     assert_eq!(outcome.stderr, format!("error: {why}\n"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn silent_servers_are_awaited_together() {
+    let world = World::with_zk().await;
+    let line = format!("report zk -o {}", place("silent.tgz").display());
+    let mut durations = Vec::new();
+    for id in [1, 2] {
+        world.servers.set_behaviour(id, Behaviour::Hangs);
+        let start = tokio::time::Instant::now();
+        world.zk(&line).await.succeeded();
+        durations.push(start.elapsed().as_secs());
+    }
+    assert!(durations[1] < durations[0] + 5, "{durations:?}");
 }
