@@ -59,9 +59,9 @@ compare_data() {
     forward_with_kubectl
     compare '`znode get`' '`zkCli.sh get`' znode get bench /tree/0/0 -- zkcli get /tree/0/0
     compare '`znode set`' '`zkCli.sh set`' znode set bench /tree value -- zkcli set /tree value
-    compare '`znode ls -R`' '`zkCli.sh ls -R`' znode ls bench /tree -R -- zkcli ls -R /tree
-    compare '`znode find`' '`zkCli.sh ls -R`' znode find bench /tree --older-than 7d -- zkcli ls -R /tree
-    compare '`znode du`' 'Reading every znode' znode du bench /tree -- walk_tree
+    turns=1 compare '`znode ls -R`' '`zkCli.sh ls -R`' znode ls bench /tree -R -- zkcli ls -R /tree
+    turns=1 compare '`znode find`' 'Reading every znode' znode find bench /tree --older-than 7d -- walk_tree
+    turns=1 compare '`znode du`' 'Reading every znode' znode du bench /tree -- walk_tree
     compare '`backup`' '`tar` in a pod' backup bench --file "$scratch/zk.tgz" -- copy_snapshots
     compare '`backup verify`' '`tar --list`' backup verify "$scratch/zk.tgz" -- tar --list --file "$scratch/zk.tgz"
 }
