@@ -28,7 +28,7 @@ fn reading_commands_keep_their_number() {
     connection-string NAME --chroot PATH: 1
     exec NAME ruok: 3
     history NAME: 2
-    report NAME -o /dev/null: 38
+    report NAME -o /dev/null: 34
     export NAME: 8
     diff NAME: 8
     monitoring NAME: 3
