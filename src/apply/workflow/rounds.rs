@@ -195,8 +195,12 @@ impl Run<'_> {
         if let Some(held) = self.held.take() {
             return Err(health.err().filter(is_stopped).unwrap_or(held));
         }
-        // The record also tells `update` that the chart has this version, so it precedes the failure.
-        outcome::record_success(self.context, self.flags, &health?, !self.done.is_empty()).await;
+        let seen = health?;
+        // The record tells `update` that the chart has this version. Only an unattended run is
+        // certain to record its failure afterwards.
+        if self.foreign_paths.is_none() || self.flags.is_unattended() {
+            outcome::record_success(self.context, self.flags, &seen, !self.done.is_empty()).await;
+        }
         self.foreign_paths.take().map_or(Ok(()), Err)
     }
 

@@ -248,6 +248,12 @@ async fn a_path_that_stays_open_fails_the_run_after_the_rest_is_applied() {
     assert_eq!(acl(&world, "/app"), "world:anyone:rwcda");
     assert!(acl(&world, "/b").starts_with("digest:b:"));
     apply(&world, spec, "--yes --scheduled").await.failed();
+    apply(&world, spec, "--yes").await.failed();
+    let status = world.zk("status zk").await.stdout;
+    assert!(
+        status.contains("does not belong to user app") && !status.contains("resolved"),
+        "{status}"
+    );
     follow_hint(&world, said.split_once("to give it").unwrap().1).await;
     // This run records that the failure is over.
     apply(&world, spec, "--yes").await.succeeded();
