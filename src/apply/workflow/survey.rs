@@ -224,11 +224,9 @@ impl Survey {
             condition.creation = Creation::Partial;
         }
         let stages = stages(current.as_ref().unwrap_or(&desired), &desired, condition);
+        let updates = stages.contains(&Stage::Update) && !stages.contains(&Stage::Create);
         let mut kept = None;
-        if let Some((seen, current)) = observed.zip(current.as_ref())
-            && stages.contains(&Stage::Update)
-            && !stages.contains(&Stage::Create)
-        {
+        if let Some((seen, current)) = observed.zip(current.as_ref()).filter(|_| updates) {
             let settings = at_size_of(current, &desired);
             kept = Box::pin(scripts::to_keep(context, seen, &settings)).await?;
         }
