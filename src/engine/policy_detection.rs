@@ -120,18 +120,18 @@ async fn with_default_policy(
         }
         Ok(Ok(desired))
     };
-    let (error, may_pass) = match work.await {
+    let (error, is_transient) = match work.await {
         Ok(Ok(desired)) => return Ok(desired),
         Ok(Err(refusal)) => (refusal, false),
         Err(fault) => {
-            let may_pass = fault.is_transient();
-            (fault.into(), may_pass)
+            let is_transient = fault.is_transient();
+            (fault.into(), is_transient)
         }
     };
     if Box::pin(is_excused(context, &ensemble)).await {
         return Ok(ensemble);
     }
-    if may_pass {
+    if is_transient {
         return Err(error);
     }
     Err(error.hint(text!(
