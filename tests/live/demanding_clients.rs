@@ -23,7 +23,8 @@ fn demand(zk: &Ensemble<'_>, kind: &str, size: u32) -> Command {
     let pod = zk.namespace.get("pod", &zk.pod(1));
     let address = pod["status"]["podIP"].as_str().unwrap();
     client.args(["demand", address, kind, &size.to_string()]);
-    killed_after("500", &client)
+    // The longest demand writes 10 GiB, and shares two cores with six other tests.
+    killed_after("1500", &client)
 }
 
 fn restarts(zk: &Ensemble<'_>) -> String {
