@@ -7,6 +7,7 @@ use serde_json::json;
 use crate::apply::applied;
 use crate::apply::apply;
 use crate::apply::document;
+use crate::apply::empty;
 use crate::apply::put;
 use crate::apply::with_claim;
 use crate::apply::with_file;
@@ -372,6 +373,24 @@ async fn monitoring_objects_are_written_repaired_and_removed() {
     );
     converge(&world, "", "--yes").await;
     assert_eq!(world.api.names(), before);
+}
+
+#[tokio::test(start_paused = true)]
+async fn edited_alerts_differ_although_the_first_run_failed_at_its_end() {
+    let world = empty(3);
+    world.zk("create zk").await.succeeded();
+    world.zk("user create zk app").await.succeeded();
+    world.servers.tree(|tree| tree.add(["/app"]));
+    let spec = "monitoring: true, users: [{name: app, paths: [/app]}]";
+    says(
+        apply(&world, spec, "--yes").await.failed(),
+        "the rest of the file is applied",
+    );
+    world
+        .api
+        .store(|store| store.change(RULES, "zk-alerts", |it| it["spec"]["groups"] = json!([])));
+    let diff = with_file(&world, "diff", document(spec)).await;
+    assert!(diff.failed().stdout.contains("zk-alerts"), "{diff}");
 }
 
 #[tokio::test(start_paused = true)]
