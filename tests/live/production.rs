@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use k8s_openapi::jiff::Timestamp;
+
 use crate::harness::admission::MIRROR;
 use crate::harness::admission::Policies;
 use crate::harness::failure_log::DataCheck;
@@ -85,7 +87,11 @@ fn follow_page(namespace: &Namespace, drill: &Namespace, fields: &str, later: &s
         ("shop", &application.name),
         ("zk-drill", &drill.name),
     ];
-    for (written, used) in SMALLER.into_iter().chain(namespaces) {
+    // A scheduled run during the test would add a backup.
+    let hour = (Timestamp::now().as_second() / 3600 + 12) % 24;
+    let schedule = format!("0 {hour} * * *");
+    let postponed = [("0 3 * * *", schedule.as_str())];
+    for (written, used) in SMALLER.into_iter().chain(namespaces).chain(postponed) {
         assert!(script.contains(written), "the page lacks {written}");
         script = script.replace(written, used);
     }
