@@ -23,8 +23,7 @@ fn demand(zk: &Ensemble<'_>, kind: &str, size: u32) -> Command {
     let pod = zk.namespace.get("pod", &zk.pod(1));
     let address = pod["status"]["podIP"].as_str().unwrap();
     client.args(["demand", address, kind, &size.to_string()]);
-    // The longest demand writes 10 GiB, and shares two cores with six other tests.
-    killed_after("1500", &client)
+    killed_after("500", &client)
 }
 
 fn restarts(zk: &Ensemble<'_>) -> String {
@@ -161,7 +160,9 @@ fn ten_times_the_disk_in_logs_never_fill_it() {
     let written = zk.write(20);
     let sampler = "while sleep 0.1; do df --output=pcent /data; done >/tmp/used 2>&1 &";
     zk.in_pod(1, &["bash", "-c", sampler]).ok();
-    run(demand(&zk, "burst", 10 << 14), None).ok();
+    // The burst writes 10 GiB, and shares two cores with six other tests.
+    let burst = killed_after("1500", &demand(&zk, "burst", 10 << 14));
+    run(burst, None).ok();
     let used = zk.in_pod(1, &["cat", "/tmp/used"]).ok();
     let percents = used
         .lines()
