@@ -125,8 +125,7 @@ pub(super) async fn record_success(
         let history = &mut record.history;
         let now = context.cluster.api_time();
         let is_awaited = history.scheduled_file.is_some() && history.last_success < Some(now - DAY)
-            || history.unresolved_failure().is_some()
-            || record.monitoring && history.last_success.is_none();
+            || history.unresolved_failure().is_some();
         if has_changed || is_awaited || flags.is_unattended() {
             history.record_success(now);
             if context.ui.wording().notation == Notation::Chart {

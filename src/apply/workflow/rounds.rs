@@ -196,11 +196,10 @@ impl Run<'_> {
             return Err(health.err().filter(is_stopped).unwrap_or(held));
         }
         let seen = health?;
-        let has_changed = !self.done.is_empty();
-        // The record tells `update` that the chart has this version, and `diff` that the alerts are
-        // written. A manual run that changed nothing would not record its failure afterwards.
-        if self.foreign_paths.is_none() || has_changed || self.flags.is_unattended() {
-            outcome::record_success(self.context, self.flags, &seen, has_changed).await;
+        // The record tells `update` that the chart has this version. Only an unattended run is
+        // certain to record its failure afterwards.
+        if self.foreign_paths.is_none() || self.flags.is_unattended() {
+            outcome::record_success(self.context, self.flags, &seen, !self.done.is_empty()).await;
         }
         self.foreign_paths.take().map_or(Ok(()), Err)
     }

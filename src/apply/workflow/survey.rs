@@ -187,7 +187,7 @@ impl Survey {
         record.history.held = held.fields.keys().cloned().collect();
         let is_applied = stored.is_some_and(|it| it.file == record.file && it.pending.is_none());
         check_new_settings(current.as_ref(), &declaration.ensemble)?;
-        let (desired, user_changes, certificates, schedule, mut monitoring) = try_join!(
+        let (desired, user_changes, certificates, schedule, monitoring) = try_join!(
             Box::pin(users::intent(context, observed, &declaration)),
             Box::pin(users::changes(
                 context,
@@ -215,10 +215,6 @@ impl Survey {
         record.history.keeps_backups = schedule.is_kept;
         let mut weakenings = user_changes.revivals;
         weakenings.extend(backup_risk(&schedule, &file.spec));
-        // The alerts of a newer plugin are no difference from the file. Its first run writes them.
-        if is_applied && record.history.last_success.is_none() {
-            monitoring.retain(|it| it.action != Action::Update);
-        }
         let mut condition = Condition::of(observed, &record.file);
         if has_unused_claims {
             condition.creation = Creation::Partial;

@@ -364,14 +364,6 @@ impl Run<'_> {
                 );
                 return Err(error);
             }
-        } else if begun.history.last_success.is_none() {
-            Box::pin(monitoring::apply(
-                context,
-                declaration,
-                &[],
-                self.flags.timeout,
-            ))
-            .await?;
         }
         history.finish_release();
         let record = AppliedRecord {
