@@ -13,7 +13,8 @@ use std::thread;
 use std::time::Duration;
 use std::time::Instant;
 
-const PATIENCE: Duration = Duration::from_secs(30);
+/// This only ends a hang. On busy processors, a script that copies its disk at every command takes over 30 s.
+const PATIENCE: Duration = Duration::from_mins(3);
 
 /// How a run of the script ended.
 #[derive(Debug)]
