@@ -59,7 +59,7 @@ pub(crate) fn two_replacements(zk: &Ensemble<'_>) {
 }
 
 /// The request to delete the disk of server 1 arrives when that has become the only one.
-#[live_test(tier = gate, area = disks, minutes = 2)]
+#[live_test(tier = full, area = disks, minutes = 2)]
 fn a_disk_is_deleted_late() {
     let namespace = Namespace::new("late-delete");
     let zk = namespace.create("zk", &[]);

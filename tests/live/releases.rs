@@ -34,7 +34,7 @@ fn of_b31775b() {
     );
 }
 
-#[live_test(tier = gate, area = releases, minutes = 3)]
+#[live_test(tier = full, area = releases, minutes = 3)]
 fn of_2efd1db() {
     let namespace = Namespace::new("release-2efd1db");
     run_verbs(&made(&namespace, OF_2EFD1DB), &["missing-protection"]);

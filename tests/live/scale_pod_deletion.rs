@@ -26,7 +26,7 @@ fn pods_deleted_at_random() {
     writers.stop("3→5→3 in storms");
 }
 
-#[live_test(tier = gate, area = scale, minutes = 2)]
+#[live_test(tier = full, area = scale, minutes = 2)]
 fn the_pods_of_removed_servers_deleted() {
     let namespace = Namespace::new("removed");
     let zk = namespace.create("zk", &[]);

@@ -14,7 +14,7 @@ const SERVICES: u16 = 6;
 const VARIABLES: usize = 60;
 
 /// Each port would make seven variables, and `zk-peer-1-service` those of `zk-peer-1` (Kubernetes: `enableServiceLinks`).
-#[live_test(tier = gate, area = create, minutes = 1)]
+#[live_test(tier = full, area = create, minutes = 1)]
 fn many_and_one_with_a_name_that_overwrites() {
     let namespace = Namespace::new("links");
     let port = |port: u16| json!({"name": format!("p{port}"), "port": 9000 + port});

@@ -8,12 +8,12 @@ use serde_json::json;
 use crate::harness::namespace::Namespace;
 use crate::harness::subprocess::await_until;
 
-#[live_test(tier = gate, area = status, minutes = 2)]
+#[live_test(tier = full, area = status, minutes = 2)]
 fn node_local_volumes() {
     spread("--storage-class=local", "replace", "warning");
 }
 
-#[live_test(tier = gate, area = status, minutes = 2)]
+#[live_test(tier = full, area = status, minutes = 2)]
 fn network_volumes() {
     spread("--storage-class=standard", "restart", "ok");
 }

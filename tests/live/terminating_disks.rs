@@ -104,7 +104,7 @@ fn the_only_disk() {
 }
 
 /// Two of three disks are terminating. No server is restarted until their volumes are retained.
-#[live_test(tier = gate, area = disks, minutes = 1)]
+#[live_test(tier = full, area = disks, minutes = 1)]
 fn two_of_three() {
     let namespace = Namespace::new("two-disks");
     let zk = namespace.create("zk", &[]);
@@ -160,7 +160,7 @@ pub(crate) fn relabelled(zk: &Ensemble<'_>) {
 
 /// A `jute.maxbuffer` below an existing znode's size is not disk damage. The first hint raises it,
 /// and no disk is replaced.
-#[live_test(tier = gate, area = disks, minutes = 2)]
+#[live_test(tier = full, area = disks, minutes = 2)]
 fn a_limit_that_is_too_small() {
     let namespace = Namespace::new("max-buffer");
     // With the default extra size, the servers could read the znode under any limit.

@@ -42,7 +42,7 @@ fn of_the_chart_of_cloudpirates() {
 }
 
 /// Also migrates its data, as docs/migrate.md describes.
-#[live_test(tier = gate, area = third_party, minutes = 4)]
+#[live_test(tier = full, area = third_party, minutes = 4)]
 fn of_the_chart_of_bitnami() {
     let layout = Layout {
         manifest: include_str!("third_party/bitnami.yaml"),

@@ -6,7 +6,7 @@ use crate::adopt::adoption::assert_taken_over;
 use crate::adopt::helm;
 use crate::harness::namespace::Namespace;
 
-#[live_test(tier = gate, area = adopt, minutes = 4)]
+#[live_test(tier = full, area = adopt, minutes = 4)]
 fn after_an_adoption_with_the_printed_role() {
     let namespace = Namespace::new("adopt-verbs");
     let source = helm::install(&namespace, 3, &["networkPolicy=true"]);

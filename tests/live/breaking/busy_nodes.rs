@@ -9,7 +9,7 @@ use crate::harness::ensemble::Ensemble;
 use crate::harness::namespace::Namespace;
 use crate::harness::stability::soak_duration;
 
-#[live_test(tier = gate, area = load, minutes = 2)]
+#[live_test(tier = full, area = load, minutes = 2)]
 fn a_default_ensemble_keeps_its_quorum_and_sessions() {
     stays_stable(Duration::from_secs(30));
 }

@@ -13,7 +13,7 @@ use crate::harness::testbed;
 /// The AdminServer stands for a sidecar: nothing declares its port.
 const UNDECLARED_PORT: &str = "--config=admin.serverAddress=0.0.0.0";
 
-#[live_test(tier = gate, area = tls, minutes = 2)]
+#[live_test(tier = full, area = tls, minutes = 2)]
 fn only_the_own_namespace_reaches_the_client_port() {
     let namespace = Namespace::exclusive("policy");
     let _firewall = testbed::firewall();

@@ -17,7 +17,7 @@ use crate::harness::testbed;
 /// Kubernetes' message for an unreachable node.
 const SILENT: &str = "Kubelet stopped posting node status";
 
-#[live_test(tier = gate, area = status, minutes = 7)]
+#[live_test(tier = full, area = status, minutes = 7)]
 fn one_ensemble_outlives_every_fault_of_a_node() {
     let namespace = Namespace::exclusive("nodes");
     let zk = namespace.create("zk", &[APART]);

@@ -11,7 +11,7 @@ use crate::harness::testbed;
 use crate::monitoring::prometheus::Prometheus;
 use crate::monitoring::prometheus::Timing;
 
-#[live_test(tier = gate, area = monitoring, minutes = 2)]
+#[live_test(tier = full, area = monitoring, minutes = 2)]
 fn growing_metrics_and_a_small_disk() {
     let namespace = Namespace::new("capacity");
     let zk = namespace.create(

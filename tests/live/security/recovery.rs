@@ -10,7 +10,7 @@ use crate::security::fixture;
 use crate::security::fixture::plugin;
 use crate::transcripts::lines_below;
 
-#[live_test(tier = gate, area = backup, minutes = 2)]
+#[live_test(tier = full, area = backup, minutes = 2)]
 fn the_old_client_logs_in_after_the_namespace_is_lost() {
     let namespace = Namespace::new("recovery");
     let zk = &namespace.create("zk", &["--replicas=1", "--tls=only", "--require-auth=sasl"]);
