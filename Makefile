@@ -3,14 +3,24 @@
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 
-# These suites need neither the test bed's cluster (`live`) nor its kubectl (`parity`). `start` has its own target.
+# These suites need neither the test bed's cluster (`live`) nor its kubectl (`parity`).
+# `cli` and `start` have their own targets.
 suites := $(patsubst tests/%.rs,%,$(wildcard tests/*.rs)) $(patsubst tests/%/main.rs,%,$(wildcard tests/*/main.rs))
-suites := $(filter-out live parity start,$(suites))
+suites := $(filter-out cli live parity start,$(suites))
 
 # These in-memory tests run promtool, Java, openssl, age, archivers or util-linux.
 need_programs := backup::corruption backup::encryption backup::fuzzed backup::overwriting backup::reader \
 	backup::schedule_access complete::credential_plugins monitoring::alerts monitoring::output security::real_clients \
 	keys_and_names_of_openssl_are_accepted_or_refused_with_the_reason the_encrypted_backup_keeps_its_data_and_acls
+
+# These modules of tests/cli take most of its time. The gate leaves them to test-fast and test-full, so that .ci/run stays
+# within 90 minutes on a slow machine.
+slow_modules := search create::slow_startup monitoring::alerts status::inheritance znode::model \
+	$(addprefix apply::,admission any_two_files bad_commits consent going_back health holds ordering year) \
+	$(addprefix rbac::,printed_roles table) \
+	$(addprefix restore::,credentials revoked_access) \
+	$(addprefix rolling::,interrupted move_disks next_pod repairs steadiness undo unresponsive) \
+	$(addprefix security::,incidents lost_secrets migration real_clients)
 
 # Only the soak's searches run for long enough to repay the time that optimising this package takes.
 optimised := --config profile.dev.package.kubectl-zk.opt-level=2
@@ -20,7 +30,7 @@ seed := $(or $(SEED),$(shell echo $$((RANDOM * 32768 + RANDOM))))
 seeded := $(addsuffix =$(seed),SEED PLAN_SEED ZNODE_SEED DAMAGE_SEED LIVE_SEED PROPTEST_RNG_SEED)
 
 .PHONY: help demo demo-down build krew lint docs screens bench chaos soak soak-search soak-live soak-platforms soak-release
-.PHONY: test test-full test-fast test-memory test-suites test-build test-bed test-code test-scripts test-parity
+.PHONY: test test-full test-fast test-memory test-suites test-build test-bed test-cli test-code test-scripts test-parity
 
 help: ## list these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-11s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -51,9 +61,10 @@ test-memory: ## run the in-memory tests that need only Rust, without root or Deb
 	cargo test --locked --lib
 	cargo test --locked --test cli -- $(need_programs:%=--skip %)
 
-test-fast: test-code test-scripts ## run the tests that need no test bed
+test-fast: test-cli test-code test-scripts ## run the tests that need no test bed
 
-test: test-suites ## run the gate: the suites that need no cluster, and one test per capability on the test bed
+test: export SKIPPED_MODULES := $(slow_modules)
+test: test-suites ## run the gate: the quicker tests that need no cluster, and one test per capability on the test bed
 	AREA= LIVE_SEED=$(or $(LIVE_SEED),1) hack/live gate
 
 # Some tests of the slower tiers need the admission policies and authorization rules of the newest Kubernetes.
@@ -94,6 +105,9 @@ test-build:
 test-bed:
 	nice -n 19 bash -ec 'for part in build s3 helm prometheus "firewall build"; do testbed/testbed $$part; done'
 	testbed/testbed up
+
+test-cli:
+	cargo test --locked --test cli -- $(SKIPPED_MODULES:%=--skip %::)
 
 test-code:
 	cargo test --locked --no-fail-fast --lib --bins --examples $(suites:%=--test %)

@@ -122,7 +122,7 @@ fn some(of: usize, seed: u64) -> Vec<Schedule> {
     pairs().into_iter().skip(first).step_by(of).collect()
 }
 
-/// The gate runs every chosen pair, and saves time on their schedules.
+/// `make test-fast` runs every chosen pair, and saves time on their schedules.
 fn for_tier() -> Strides {
     if is_exhaustive() { FEW } else { SPARSE }
 }

@@ -41,7 +41,7 @@ use crate::search::platform::volumes;
 use crate::search::runner::print_report;
 use crate::search::seed;
 
-/// The cases of the gate.
+/// The cases that run by default.
 const FEW: [&str; 8] = [
     "flags 3 none: withdrawn:NodeSelector@1",
     "flags 3 none: removed:statefulsets/zk-server-ID/spec/template/spec/securityContext/fsGroup@1",
