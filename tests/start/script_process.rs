@@ -14,7 +14,7 @@ use std::time::Duration;
 use std::time::Instant;
 
 /// This only ends a hang. On busy processors, a script that copies its disk at every command takes over 30 s.
-const PATIENCE: Duration = Duration::from_mins(3);
+const PATIENCE: Duration = Duration::from_secs(180);
 
 /// How a run of the script ended.
 #[derive(Debug)]
