@@ -12,7 +12,7 @@ use crate::harness::subprocess::Run;
 use crate::harness::subprocess::await_until;
 use crate::harness::testbed;
 
-#[live_test(tier = full, area = backup, minutes = 2)]
+#[live_test(tier = gate, area = backup, minutes = 2)]
 fn to_a_claim_to_a_bucket_and_to_another_ensemble() {
     let (namespace, s3) = (Namespace::new("schedule"), S3::new());
     let zk = namespace.create("zk", &["--replicas", "1"]);

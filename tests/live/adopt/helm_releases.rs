@@ -122,7 +122,7 @@ fn assert_kafka_lost_nothing(mut kafka: Application, zk: &Ensemble<'_>, file: &P
     );
 }
 
-#[live_test(tier = full, area = adopt, minutes = 1)]
+#[live_test(tier = gate, area = adopt, minutes = 1)]
 fn standalone() {
     let namespace = Namespace::new("adopt-standalone");
     let source = helm::install(&namespace, 1, &[]);
