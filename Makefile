@@ -4,7 +4,7 @@ SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 
 # These suites need neither the test bed's cluster (`live`) nor its kubectl (`parity`).
-# `cli` and `start` have their own targets.
+# `cli` and `start` have their own commands.
 suites := $(patsubst tests/%.rs,%,$(wildcard tests/*.rs)) $(patsubst tests/%/main.rs,%,$(wildcard tests/*/main.rs))
 suites := $(filter-out cli live parity start,$(suites))
 
@@ -30,7 +30,7 @@ seed := $(or $(SEED),$(shell echo $$((RANDOM * 32768 + RANDOM))))
 seeded := $(addsuffix =$(seed),SEED PLAN_SEED ZNODE_SEED DAMAGE_SEED LIVE_SEED PROPTEST_RNG_SEED)
 
 .PHONY: help demo demo-down build krew lint docs screens bench chaos soak soak-search soak-live soak-platforms soak-release
-.PHONY: test test-full test-fast test-memory test-suites test-build test-bed test-cli test-code test-scripts test-parity
+.PHONY: test test-full test-fast test-memory test-suites test-build test-bed test-code test-scripts test-parity
 
 help: ## list these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-11s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -61,7 +61,7 @@ test-memory: ## run the in-memory tests that need only Rust, without root or Deb
 	cargo test --locked --lib
 	cargo test --locked --test cli -- $(need_programs:%=--skip %)
 
-test-fast: test-cli test-code test-scripts ## run the tests that need no test bed
+test-fast: test-code test-scripts ## run the tests that need no test bed
 
 test: export SKIPPED_MODULES := $(slow_modules)
 test: test-suites ## run the gate: the quicker tests that need no cluster, and one test per capability on the test bed
@@ -106,11 +106,9 @@ test-bed:
 	nice -n 19 bash -ec 'for part in build s3 helm prometheus "firewall build"; do testbed/testbed $$part; done'
 	testbed/testbed up
 
-test-cli:
-	cargo test --locked --test cli -- $(SKIPPED_MODULES:%=--skip %::)
-
 test-code:
 	cargo test --locked --no-fail-fast --lib --bins --examples $(suites:%=--test %)
+	cargo test --locked --test cli -- $(SKIPPED_MODULES:%=--skip %::)
 
 test-scripts:
 	testbed/unittest
