@@ -13,8 +13,7 @@ use std::thread;
 use std::time::Duration;
 use std::time::Instant;
 
-/// This only ends a hang. On busy processors, a script that copies its disk at every command takes over 30 s.
-const PATIENCE: Duration = Duration::from_secs(180);
+const PATIENCE: Duration = Duration::from_secs(30);
 
 /// How a run of the script ended.
 #[derive(Debug)]
