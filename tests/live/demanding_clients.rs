@@ -144,7 +144,8 @@ fn check_warns_of_large_writes_before_they_fill_the_heap() {
 
 #[live_test(tier = full, area = disks, minutes = 5)]
 fn ten_times_the_disk_in_logs_never_fill_it() {
-    let namespace = Namespace::new("burst");
+    // Beside other tests, two cores do not write 10 GiB before the client's deadline.
+    let namespace = Namespace::exclusive("burst");
     let disk = Disk::new(&namespace, "size=1g");
     // The disk is a tmpfs, which counts as the pod's memory.
     let zk = namespace.create(
@@ -160,9 +161,7 @@ fn ten_times_the_disk_in_logs_never_fill_it() {
     let written = zk.write(20);
     let sampler = "while sleep 0.1; do df --output=pcent /data; done >/tmp/used 2>&1 &";
     zk.in_pod(1, &["bash", "-c", sampler]).ok();
-    // The burst writes 10 GiB, and shares two cores with six other tests.
-    let burst = killed_after("1500", &demand(&zk, "burst", 10 << 14));
-    run(burst, None).ok();
+    run(demand(&zk, "burst", 10 << 14), None).ok();
     let used = zk.in_pod(1, &["cat", "/tmp/used"]).ok();
     let percents = used
         .lines()

@@ -1,6 +1,6 @@
 //! Limits how many tests run ensembles at once, as each is three JVMs. The longest tests start
-//! first, and tests that break nodes run alone. Each test's duration and number of server starts
-//! are logged, and `hack/live` prints them.
+//! first, and tests that break nodes or need idle processors run alone. Each test's duration and
+//! number of server starts are logged, and `hack/live` prints them.
 
 use std::fs::OpenOptions;
 use std::io::Write as _;
