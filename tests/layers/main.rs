@@ -111,6 +111,18 @@ fn modules_only_look_down() {
     none(upward.map(|(from, to)| format!("{from} must not use {to}")));
 }
 
+/// This covers re-exports, for which the import graph has no edge.
+#[test]
+fn no_module_names_a_higher_layer() {
+    refuse(|source| {
+        let module = module(&source.path);
+        let layer = layer_of(module)?;
+        let upward = |used: &str| used != module && layer_of(used).is_some_and(|it| layer <= it);
+        let used = named_after(&source.code, "crate::").find(|it| upward(it))?;
+        Some(format!("must not use crate::{used}"))
+    });
+}
+
 #[test]
 fn the_core_uses_no_feature_and_a_feature_only_what_a_lower_one_exports() {
     refuse(|source| {
