@@ -144,7 +144,7 @@ fn check_warns_of_large_writes_before_they_fill_the_heap() {
 
 #[live_test(tier = full, area = disks, minutes = 5)]
 fn ten_times_the_disk_in_logs_never_fill_it() {
-    // Beside other tests, two cores do not write 10 GiB before the client's deadline.
+    // Beside other tests, two cores may not write 10 GiB before the client's deadline.
     let namespace = Namespace::exclusive("burst");
     let disk = Disk::new(&namespace, "size=1g");
     // The disk is a tmpfs, which counts as the pod's memory.

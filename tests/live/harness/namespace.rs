@@ -55,7 +55,8 @@ impl Namespace {
         Self::with_slot(test, Arc::new(test_slots::acquire()))
     }
 
-    /// A new namespace, when no other test runs and the nodes have recovered from the last one.
+    /// A new namespace, when no other test runs on this cluster and the nodes have recovered from
+    /// the last one. Commands get the default probe timeout there.
     pub(crate) fn exclusive(test: &str) -> Self {
         let mut new = Self::with_slot(test, Arc::new(test_slots::acquire_exclusive()));
         new.is_patient = false;
