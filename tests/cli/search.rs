@@ -42,6 +42,7 @@ use crate::search::runner::recovery_pairs;
 use crate::search::runner::search;
 use crate::search::runner::user_pairs;
 use crate::search::scenarios::Starts;
+use crate::search::schedule::Late;
 use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
 
@@ -321,6 +322,29 @@ fn a_stalled_move_deletes_no_second_disk() {
     let pairs = ["3; move; move", "3; move; replace-1"];
     let deletion = "delete persistentvolumeclaims";
     stall_and_wake(&pairs, deletion, deletion);
+}
+
+/// The request arrives when `delete` has seen all servers stop, and begins with the Services.
+#[test]
+fn delete_removes_a_stateful_set_that_a_delayed_request_creates() {
+    let starts = Starts::new();
+    for verb in ["delete-data", "delete"] {
+        let mut schedule = Schedule::new(3, ["move", verb]);
+        let alone = schedule.run(&starts);
+        let first = |actor, words| alone.of(actor).position(|it| it.text.starts_with(words));
+        schedule.late = Some(Late {
+            at: first(0, "patch statefulsets/zk-server-1 fieldManager").unwrap(),
+            goes_on: true,
+            until: first(1, "delete services/").unwrap(),
+        });
+        let run = schedule.run(&starts);
+        let report = format_run(&schedule, &run);
+        let deletion = "delete statefulsets/zk-server-1";
+        let deletions = run.of(1).filter(|it| it.text.starts_with(deletion));
+        assert_eq!(deletions.count(), 2, "{report}");
+        assert!(run.faults.is_empty(), "{report}");
+        assert_eq!(run.ended.map(|it| it.unwrap().code), [Some(0); 2]);
+    }
 }
 
 /// The pairs with `adopt` after the old servers have stopped: all of them with `SEARCH=all` or `SEARCH=more`, otherwise a few.

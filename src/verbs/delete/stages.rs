@@ -161,6 +161,8 @@ async fn stage_objects(
         Of::StatefulSet if stage == Stage::ServersLosingDisks && goes(object) => {
             Stage::ServersLosingDisks
         }
+        // A delayed request can create a StatefulSet after the others are gone.
+        Of::StatefulSet if stage == Stage::Rest => Stage::Rest,
         Of::StatefulSet => Stage::Servers,
         Of::ConfigMap if object.name == intent => Stage::Intent,
         _ => Stage::Rest,
