@@ -28,13 +28,12 @@ const VERBS: &str = "tests/live/transcripts/verbs.md";
 
 #[live_test(tier = gate, area = docs, minutes = 3)]
 fn of_the_tour() {
-    replay_page(&Namespace::new("tour"), TOUR);
+    replay_page("tour", TOUR);
 }
 
 #[live_test(tier = full, area = docs, minutes = 9)]
 fn of_the_verbs() {
-    // The page shows new servers that have caught up, which they may not have on a busy machine.
-    replay_page(&Namespace::exclusive("verbs"), VERBS);
+    replay_page("verbs", VERBS);
 }
 
 #[test]
@@ -62,7 +61,8 @@ pub(crate) fn code_blocks(page: &str, language: &str) -> Vec<String> {
 }
 
 /// Runs all commands of a page in one namespace, which the page calls `demo`.
-fn replay_page(namespace: &Namespace, path: &str) {
+fn replay_page(test: &str, path: &str) {
+    let namespace = Namespace::new(test);
     let file = format!("{ROOT}/{path}");
     let mut pieces = cut(&fs::read_to_string(&file).unwrap());
     if let Some(release) = other_release() {
@@ -71,7 +71,7 @@ fn replay_page(namespace: &Namespace, path: &str) {
     }
     let wrong: String = pieces
         .iter_mut()
-        .map(|piece| replay_piece(namespace, path, piece))
+        .map(|piece| replay_piece(&namespace, path, piece))
         .collect();
     if rewrites_pages() {
         fs::write(file, join(&pieces)).unwrap();
@@ -111,12 +111,19 @@ fn says(namespace: &Namespace, command: &str, shown: &[String]) -> Result<(), St
     if is_so { Ok(()) } else { Err(said) }
 }
 
-/// Masks a lag of up to three transactions, which the verb's own final session causes.
+/// Masks a lag of up to six transactions, which the verb's last two sessions cause. A server that
+/// has just started may not have applied them yet, even on an otherwise idle machine.
 fn mask_small_lag(line: &str) -> String {
     match line.split_whitespace().collect::<Vec<_>>()[..] {
-        [_, _, "serving", _, node, lag @ ("1" | "2" | "3"), ..] => {
-            line.replace(&format!("{node}     {lag}"), &format!("{node}     0"))
-        }
+        [
+            _,
+            _,
+            "serving",
+            _,
+            node,
+            lag @ ("1" | "2" | "3" | "4" | "5" | "6"),
+            ..,
+        ] => line.replace(&format!("{node}     {lag}"), &format!("{node}     0")),
         _ => line.to_owned(),
     }
 }
